@@ -1,31 +1,79 @@
-/** What signatures and the random function share of the curve's arithmetic: numbers as bytes, and points as bytes, many at once. */
-import { Point, etc, hashes, utils } from '@noble/ed25519'
+/** What signatures and the random function share of the curve: scalars, and the multiples of the base point and of keys. */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { toHex } from '../bytes'
+import { concat, toHex } from '../bytes'
+import { clearCofactor, decodePoint, encodePoint, Multiples, newPoint, POINT_BYTES, subtractPoint } from './points'
 
-hashes.sha512 = sha512
+/** L, the order of the base point (RFC 8032 §5.1). */
+export const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n
 
-/** Length of an encoded point and of an encoded scalar, in bytes. */
-export const POINT_BYTES = 32
+/** Keys whose multiples are kept: twice a full set of voters. Another key costs as much as three signatures, once. */
+export const MAX_KEY_TABLES = 256
+/** Rows of a key's table, 23 kB in all; twice as many would save a twentieth of the time. */
+const KEY_ROWS = 16
+/** Rows of the base point's table, which everything uses. */
+const BASE_ROWS = 32
 
-/** The order of the base point, and that of the field. */
-const { n: L, p: P } = Point.CURVE()
-export { L as GROUP_ORDER }
+const staged = new Uint8Array(2 * POINT_BYTES)
+const stagedWords = new DataView(staged.buffer)
 
-/** A little-endian number of at least one byte. The copy is not made by `slice`: that of a Node Buffer shares its memory, and the caller's bytes would turn. */
+/** A little-endian number of up to 64 bytes. */
 export function toNumber(bytes: Uint8Array): bigint {
-  return BigInt(`0x${toHex(Uint8Array.from(bytes).reverse())}`)
+  staged.fill(0).set(bytes)
+  let number = 0n
+  for (let at = (bytes.length - 1) & ~7; at >= 0; at -= 8) number = (number << 64n) | stagedWords.getBigUint64(at, true)
+  return number
 }
 
 /** 32 bytes, little-endian, of a number below 2²⁵⁶. */
 export function numberBytes(number: bigint): Uint8Array {
-  const bytes = new Uint8Array(POINT_BYTES)
-  const words = new DataView(bytes.buffer)
-  for (let i = 0; i < 4; i++) words.setBigUint64(8 * i, BigInt.asUintN(64, number >> BigInt(64 * i)), true)
-  return bytes
+  for (let at = 0, rest = number; at < POINT_BYTES; at += 8, rest >>= 64n) stagedWords.setBigUint64(at, rest, true)
+  return staged.slice(0, POINT_BYTES)
 }
 
-/** What RFC 8032 §5.1.5 makes of a seed: it costs as much as half a signature, so whoever signs again and again keeps it. */
+export const hashToScalar = (...parts: Uint8Array[]): bigint => toNumber(sha512(concat(...parts))) % GROUP_ORDER
+
+const [left, right] = [newPoint(), newPoint()]
+// y = 4/5.
+decodePoint(left, new Uint8Array(POINT_BYTES).fill(0x66).fill(0x58, 0, 1))
+export const BASE = new Multiples(BASE_ROWS).fill(left)
+
+/** n·P for a secret n below L, encoded. */
+export const secretMultiple = (p: Multiples, n: bigint): Uint8Array => encodePoint(p.times(left, numberBytes(n), true))
+
+/** s·P − c·Q for public numbers below L, encoded: what a signature and a proof have committed to. */
+export function commitment(s: Uint8Array, p: Multiples, c: Uint8Array, q: Multiples): Uint8Array {
+  subtractPoint(p.times(left, s, false), q.times(right, c, false))
+  return encodePoint(left)
+}
+
+/** By key, the one that was used last at the end. */
+const keyTables = new Map<string, Multiples>()
+
+/** @returns the multiples of a key, good until the next call; null for what is no canonical point, and for one of small order */
+export function multiplesOfKey(publicKey: Uint8Array): Multiples | null {
+  const name = toHex(publicKey)
+  let table = keyTables.get(name)
+  if (table === undefined) {
+    if (!isAcceptableKey(publicKey)) return null
+    decodePoint(left, publicKey)
+    table = freeTable().fill(left)
+  }
+  keyTables.delete(name)
+  keyTables.set(name, table)
+  return table
+}
+
+function freeTable(): Multiples {
+  if (keyTables.size < MAX_KEY_TABLES) return new Multiples(KEY_ROWS)
+  const [name, table] = keyTables.entries().next().value!
+  keyTables.delete(name)
+  return table
+}
+
+/** May this key be registered? 32 bytes, the canonical encoding of a curve point, and not one of the eight points of small order. */
+export const isAcceptableKey = (publicKey: Uint8Array): boolean => decodePoint(left, publicKey) && clearCofactor(left)
+
+/** What RFC 8032 §5.1.5 makes of a seed: it costs as much as a signature, so whoever signs again and again keeps it. */
 export interface SecretScalar {
   readonly scalar: bigint
   /** Seeds the nonces of signatures and proofs. */
@@ -35,27 +83,10 @@ export interface SecretScalar {
 
 /** @throws RangeError unless the secret has 32 bytes */
 export function expandSecret(secret: Uint8Array): SecretScalar {
-  const { scalar, prefix, pointBytes } = utils.getExtendedPublicKey(secret)
-  return { scalar, prefix, publicKey: pointBytes }
-}
-
-/** RFC 8032 §5.1.2 for several points, with one inversion in all (Montgomery's trick): an inversion costs as much as a third of an encoding's multiplications together. */
-export function encodePoints(points: readonly Point[]): Uint8Array[] {
-  const products: bigint[] = []
-  let product = 1n
-  for (const { Z } of points) {
-    products.push(product)
-    product = (product * Z) % P
-  }
-  let inverse = etc.invert(product, P)
-  const encoded: Uint8Array[] = Array.from(points, () => new Uint8Array())
-  for (let i = points.length - 1; i >= 0; i--) {
-    const { X, Y, Z } = points[i]!
-    const iz = (inverse * products[i]!) % P
-    inverse = (inverse * Z) % P
-    const bytes = numberBytes((Y * iz) % P)
-    if (((X * iz) % P) & 1n) bytes[POINT_BYTES - 1]! |= 0x80
-    encoded[i] = bytes
-  }
-  return encoded
+  if (secret.length !== POINT_BYTES) throw new RangeError(`a secret of ${secret.length} bytes`)
+  const hash = sha512(secret)
+  hash[0]! &= 248
+  hash[31] = (hash[31]! & 127) | 64
+  const scalar = toNumber(hash.subarray(0, POINT_BYTES)) % GROUP_ORDER
+  return { scalar, prefix: hash.slice(POINT_BYTES), publicKey: secretMultiple(BASE, scalar) }
 }

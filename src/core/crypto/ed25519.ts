@@ -26,12 +26,16 @@
  * gets such a key by honest means, so registration refuses them (`isAcceptableKey`), and the verdict on signatures stays the same
  * for all keys.
  */
-import { Point, getPublicKey, verify as nobleVerify } from '@noble/ed25519'
+import { hashes, verify as nobleVerify } from '@noble/ed25519'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat } from '../bytes'
-import { encodePoints, expandSecret, GROUP_ORDER, numberBytes, toNumber } from './curve'
+import { concat, equalBytes } from '../bytes'
+import { BASE, commitment, expandSecret, GROUP_ORDER, hashToScalar, multiplesOfKey, numberBytes, secretMultiple } from './curve'
 import { ECVRF } from './vrfScheme'
 import type { VrfScheme } from './vrfScheme'
+
+export { isAcceptableKey } from './curve'
+
+hashes.sha512 = sha512
 
 /** Length of a public key and of a secret seed, in bytes (RFC 8032 §5.1.5). */
 export const KEY_BYTES = 32
@@ -62,16 +66,16 @@ export type FastSign = (secret: Uint8Array) => (message: Uint8Array) => Uint8Arr
 
 /** The public key of a 32-byte seed. @throws RangeError for another length */
 export function publicKeyOf(secret: Uint8Array): Uint8Array {
-  return getPublicKey(secret)
+  return expandSecret(secret).publicKey
 }
 
-/** RFC 8032 §5.1.6 for one seed, whose key is prepared once: the library prepares it for each signature, which doubles the price. */
+/** RFC 8032 §5.1.6 for one seed, whose key is prepared once. */
 function signerOf(secret: Uint8Array): (message: Uint8Array) => Uint8Array {
   const { scalar, prefix, publicKey } = expandSecret(secret)
   return message => {
-    const nonce = toNumber(sha512(concat(prefix, message))) % GROUP_ORDER
-    const [r] = encodePoints([Point.BASE.multiply(nonce)]) as [Uint8Array]
-    const challenge = toNumber(sha512(concat(r, publicKey, message))) % GROUP_ORDER
+    const nonce = hashToScalar(prefix, message)
+    const r = secretMultiple(BASE, nonce)
+    const challenge = hashToScalar(r, publicKey, message)
     return concat(r, numberBytes((nonce + challenge * scalar) % GROUP_ORDER))
   }
 }
@@ -85,19 +89,6 @@ export function sign(message: Uint8Array, secret: Uint8Array): Uint8Array {
 export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
   const seed = secret.slice()
   return { publicKey: publicKeyOf(seed), sign: fastSign ? fastSign(seed) : signerOf(seed), prove: vrf.prover(seed) }
-}
-
-/**
- * May this key be registered? 32 bytes, the canonical encoding of a curve point, and not one of the eight points of small order.
- * Asked once per registration, not per signature; it costs about a twentieth of a slow verification.
- */
-export function isAcceptableKey(publicKey: Uint8Array): boolean {
-  if (publicKey.length !== KEY_BYTES) return false
-  try {
-    return !Point.fromBytes(publicKey, false).isSmallOrder()
-  } catch {
-    return false
-  }
 }
 
 /** L = 2²⁵² + 27742317777372353535851937790883648493, the order of the base point (RFC 8032 §5.1), 32 bytes little-endian. */
@@ -117,11 +108,17 @@ export function isWellFormed(check: SignatureCheck): boolean {
   return check.publicKey.length === KEY_BYTES && check.signature.length === SIGNATURE_BYTES && isScalarReduced(check.signature)
 }
 
+/** R = sB − kA to the byte, under an acceptable key: true of every honest signature. Like a platform's verifier it is narrower than ZIP215. @param check well-formed */
+export function holdsPlainly({ publicKey, message, signature }: SignatureCheck): boolean {
+  const key = multiplesOfKey(publicKey)
+  const r = signature.slice(0, KEY_BYTES)
+  return key !== null && equalBytes(r, commitment(signature.slice(KEY_BYTES), BASE, numberBytes(hashToScalar(r, publicKey, message)), key))
+}
+
 /**
- * The deciding half: ZIP215, by big integers in plain JavaScript, the same in every realm. Slow (about a millisecond); go through a verifier
- * (verifier.ts) unless speed is of no matter. Never throws: wrong lengths and undecodable points are `false`.
+ * The whole verdict, the same in every realm. What does not hold plainly the library decides by ZIP215, in big integers, which takes about a millisecond. Never throws: wrong lengths and
+ * undecodable points are `false`.
  */
-export function verifyZip215({ publicKey, message, signature }: SignatureCheck): boolean {
-  if (publicKey.length !== KEY_BYTES || signature.length !== SIGNATURE_BYTES) return false
-  return nobleVerify(signature, message, publicKey, { zip215: true })
+export function verifyZip215(check: SignatureCheck): boolean {
+  return isWellFormed(check) && (holdsPlainly(check) || nobleVerify(check.signature, check.message, check.publicKey, { zip215: true }))
 }

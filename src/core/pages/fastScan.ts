@@ -1,6 +1,6 @@
 /** The same as scan.ts by vector instructions, for threads that read plots all day: three times as fast, and some kilobytes that no other part of a page needs. */
 import { HASH_BYTES } from '../crypto/hash'
-import { instantiate } from './instance'
+import { instantiate } from '../wasm/instance'
 import { lookThrough } from './scan'
 import type { FirstWords, Looked } from './scan'
 import { fillConstants, PLACES, RUN_LEAVES, scoreModule } from './scoreCode'

@@ -1,5 +1,5 @@
 /** Pages are stirred in WebAssembly: one at a time, or four at once where the browser has vectors. */
-import { instantiate } from './instance'
+import { instantiate } from '../wasm/instance'
 import { PAGE_WORDS, romixModule } from './romixCode'
 
 /** Eight leaves: the block of scrypt with r = 2. */

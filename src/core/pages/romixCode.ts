@@ -2,8 +2,8 @@
  * scrypt's ROMix with r = 2 (RFC 7914, sections 3 to 5) as WebAssembly: either one page after another, which every browser runs, or four side by side, a page in each lane of a vector.
  * A page has 64 words; with four pages each word is a vector, and all else is the same. The table begins behind the page, which is stirred in place.
  */
-import { ADD, AND, assemble, call, constant, get, I32, MULTIPLY, repeat, set, tee, V128, vector } from './assembler'
-import type { Code } from './assembler'
+import { ADD, AND, assemble, call, constant, get, I32, MULTIPLY, repeat, set, tee, V128, vector } from '../wasm/assembler'
+import type { Code } from '../wasm/assembler'
 
 /** Of a page. */
 export const PAGE_WORDS = 64
@@ -193,5 +193,5 @@ function stir(word: Word): { parameters: number; locals: [number, number][]; bod
 export function romixModule(lanes: 1 | 4, cost: number): Uint8Array {
   const word = lanes === 1 ? SCALAR : VECTOR
   const bytes = (cost + 2) * PAGE_WORDS * word.bytes
-  return assemble([blockMix(word), pick(word), stir(word)], Math.ceil(bytes / WASM_PAGE_BYTES))
+  return assemble({ mix: blockMix(word), pick: pick(word), run: stir(word) }, Math.ceil(bytes / WASM_PAGE_BYTES))
 }

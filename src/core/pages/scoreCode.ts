@@ -2,8 +2,8 @@
  * The first word of SHA-256(challenge ‖ leaf) for many leaves, four side by side in the lanes of a vector (FIPS 180-4, section 6.2). That word nearly always tells which score is the lowest,
  * and leaving out the others makes a scan two and a half times as fast as hashing each pair with a library.
  */
-import { assemble, constant, get, I32, MULTIPLY, repeat, set, tee, V128, vector } from './assembler'
-import type { Code } from './assembler'
+import { assemble, constant, get, I32, leb, MULTIPLY, repeat, set, tee, V128, vector } from '../wasm/assembler'
+import type { Code } from '../wasm/assembler'
 
 /** Sizes that SHA-256 has: rounds for a block, words of its state and of a block. */
 const ROUNDS = 64
@@ -35,15 +35,9 @@ export const PLACES = {
 const WASM_PAGE_BYTES = 65_536
 const MEMORY_PAGES = Math.ceil((PLACES.leaves + LEAF_BYTES * RUN_LEAVES) / WASM_PAGE_BYTES)
 
-const offset = (bytes: number): number[] => {
-  const low = bytes & 0x7f
-  const rest = bytes >>> 7
-  if (rest === 0) return [low]
-  return rest < 0x80 ? [low | 0x80, rest] : [low | 0x80, (rest & 0x7f) | 0x80, rest >>> 7]
-}
-const load = (bytes: number): Code => vector(0, 4, ...offset(bytes))
-const store = (bytes: number): Code => vector(11, 4, ...offset(bytes))
-const splat = (bytes: number): Code => vector(9, 2, ...offset(bytes))
+const load = (bytes: number): Code => vector(0, 4, ...leb(bytes))
+const store = (bytes: number): Code => vector(11, 4, ...leb(bytes))
+const splat = (bytes: number): Code => vector(9, 2, ...leb(bytes))
 const SUM = vector(174)
 const XOR = vector(81)
 const SELECT = vector(82)
@@ -154,8 +148,8 @@ export function scoreModule(): Uint8Array {
     ]
   )
   return assemble(
-    [
-      {
+    {
+      run: {
         parameters: 1,
         locals: [
           [2, I32],
@@ -163,7 +157,7 @@ export function scoreModule(): Uint8Array {
         ],
         body
       }
-    ],
+    },
     MEMORY_PAGES
   )
 }

@@ -1,9 +1,9 @@
-/** WebAssembly, written by hand: the few instructions and sections that one small module needs. https://webassembly.github.io/spec/core/binary/ */
+/** WebAssembly, written by hand: the few instructions and sections that some small modules need. https://webassembly.github.io/spec/core/binary/ */
 
 export type Code = readonly number[]
 
 /** LEB128 for numbers that are not negative. */
-function leb(value: number): number[] {
+export function leb(value: number): number[] {
   const bytes: number[] = []
   for (let rest = value; ;) {
     const low = rest & 0x7f
@@ -22,12 +22,13 @@ function signed(value: number): number[] {
 
 /** Types of locals, as the specification numbers them. */
 export const I32 = 0x7f
+export const I64 = 0x7e
 export const V128 = 0x7b
 
 export const get = (local: number): Code => [0x20, ...leb(local)]
 export const set = (local: number): Code => [0x21, ...leb(local)]
 export const tee = (local: number): Code => [0x22, ...leb(local)]
-export const constant = (value: number): Code => [0x41, ...signed(value)]
+export const constant = (value: number, type = I32): Code => [type === I32 ? 0x41 : 0x42, ...signed(value)]
 export const call = (number: number): Code => [0x10, ...leb(number)]
 export const ADD: Code = [0x6a]
 export const MULTIPLY: Code = [0x6c]
@@ -53,8 +54,9 @@ export interface FunctionCode {
 const section = (id: number, content: Code): number[] => [id, ...leb(content.length), ...content]
 const list = (items: readonly Code[]): number[] => [...leb(items.length), ...items.flat()]
 
-/** A module with these functions and a memory; the last function is exported as `run`, the memory as `memory`. */
-export function assemble(functions: readonly FunctionCode[], memoryPages: number): Uint8Array {
+/** A module that exports these functions, which call each other by their numbers in this order, and its `memory`. */
+export function assemble(named: Readonly<Record<string, FunctionCode>>, memoryPages: number): Uint8Array {
+  const functions = Object.values(named)
   const types = functions.map(({ parameters }) => [0x60, ...list(Array.from({ length: parameters }, () => [I32])), 0])
   const bodies = functions.map(({ locals, body }) => {
     const code = [...list(locals.map(([count, type]) => [...leb(count), type])), ...body, 0x0b]
@@ -66,13 +68,7 @@ export function assemble(functions: readonly FunctionCode[], memoryPages: number
     ...section(1, list(types)),
     ...section(3, list(functions.map((_, number) => leb(number)))),
     ...section(5, [1, 0, ...leb(memoryPages)]),
-    ...section(
-      7,
-      list([
-        [...name('run'), 0, ...leb(functions.length - 1)],
-        [...name('memory'), 2, 0]
-      ])
-    ),
+    ...section(7, list([...Object.keys(named).map((text, number) => [...name(text), 0, number]), [...name('memory'), 2, 0]])),
     ...section(10, list(bodies))
   ])
 }

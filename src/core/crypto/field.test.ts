@@ -1,0 +1,61 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { numberBytes, toNumber } from './curve'
+import { add, copy, invert, multiply, pack, reserve, rootOfRatio, square, subtract, unpack, ZERO } from './field'
+
+const P = 2n ** 255n - 19n
+const mod = n => ((n % P) + P) % P
+const [a, b, out, term] = [reserve(), reserve(), reserve(), reserve()]
+const valueOf = element => toNumber(pack(element))
+
+/** Where carries run furthest: around p, with all limbs full, and at each limb's edge. */
+const EDGES = [
+  18n,
+  19n,
+  P - 1n,
+  P,
+  P + 1n,
+  P + 18n,
+  ...[0, 26, 51, 77, 102, 128, 153, 179, 204, 230].flatMap(bit => [2n ** BigInt(bit), 2n ** BigInt(bit) - 1n])
+]
+const numbers = fc.oneof(fc.constantFrom(...EDGES), fc.bigInt({ min: 0n, max: P + 18n }))
+
+/** So many times a number, with nothing carried. */
+function heap(element, number, times) {
+  unpack(term, numberBytes(number))
+  copy(element, ZERO)
+  for (let i = 0; i < Math.abs(times); i++) (times < 0 ? subtract : add)(element, element, term)
+  return number * BigInt(times)
+}
+
+function agrees(first, j, second, k) {
+  const [x, y] = [heap(a, first, j), heap(b, second, k)]
+  const results = [multiply, square, add, subtract].map(operation => {
+    operation(out, a, b)
+    return valueOf(out)
+  })
+  expect(results).toEqual([x * y, x * x, x + y, x - y].map(mod))
+}
+
+it('computes as big integers do, up to the largest factors that are allowed', () => {
+  for (const x of EDGES) for (const y of EDGES) for (const j of [-4, -1, 1, 4]) agrees(x, j, y, Math.abs(j))
+  const times = fc.integer({ min: -4, max: 4 })
+  fc.assert(fc.property(numbers, times, numbers, times, agrees), { seed: 1, numRuns: 2000 })
+})
+
+it('inverts, and finds a root of exactly one of u/v and 2u/v', () => {
+  const units = numbers.filter(number => mod(number) !== 0n)
+  fc.assert(
+    fc.property(units, units, (u, v) => {
+      heap(b, v, 1)
+      invert(out, b)
+      expect(mod(valueOf(out) * v)).toBe(1n)
+      const rests = [1, 2].flatMap(times => {
+        const top = heap(a, u, times)
+        return rootOfRatio(out, a, b) ? [mod(valueOf(out) ** 2n * v - top)] : []
+      })
+      expect(rests).toEqual([0n])
+    }),
+    { seed: 2, numRuns: 300 }
+  )
+})

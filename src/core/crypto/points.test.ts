@@ -1,0 +1,37 @@
+import { Point } from '@noble/ed25519'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER, toLittleEndian } from '../testing/edwards'
+import { clearCofactor, decodePoint, encodePoint, Multiples, newPoint } from './points'
+
+const [p, out] = [newPoint(), newPoint()]
+
+function byLibrary(bytes) {
+  try {
+    const point = Point.fromBytes(bytes, false)
+    return [point.toBytes(), !point.isSmallOrder(), point.clearCofactor().toBytes()]
+  } catch {
+    return null
+  }
+}
+
+it('takes the encodings that the library takes, as the same points', () => {
+  const aroundP = Array.from({ length: 80 }, (_, i) => toLittleEndian(2n ** BigInt(255 + (i & 1)) - 1n - BigInt(i >> 1)))
+  const any = fc.sample(fc.uint8Array({ minLength: 32, maxLength: 32 }), { seed: 1, numRuns: 500 })
+  for (const bytes of [...SMALL_ORDER.flatMap(encodings), ...aroundP, ...any, new Uint8Array(31), new Uint8Array(33)])
+    expect(decodePoint(p, bytes) ? [encodePoint(p), clearCofactor(p), encodePoint(p)] : null).toEqual(byLibrary(bytes))
+})
+
+it.each([1, 4, 16, 32])('a table of %i rows multiplies as the textbook does, also points with a part of small order', rows => {
+  const table = new Multiples(rows)
+  const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
+  const scalars = [0n, 1n, L - 1n, ...carries, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })]
+  scalars.forEach((scalar, i) => {
+    const point = add(multiply(BASE, BigInt(i)), SMALL_ORDER[i % 8])
+    decodePoint(p, encode(point))
+    table.fill(p)
+    const bytes = toLittleEndian(scalar).subarray(0, scalar < 2n ** 128n ? 16 : 32)
+    const expected = encode(multiply(point, scalar))
+    for (const isSecret of [false, true]) expect(encodePoint(table.times(out, bytes, isSecret))).toEqual(expected)
+  })
+})

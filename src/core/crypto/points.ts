@@ -1,0 +1,215 @@
+/**
+ * Points of edwards25519 and their multiples, by their addresses (field.ts). A point is X, Y, Z, T, with the formulas of RFC 8032 §5.1.4, which hold for all points, also those of
+ * small order. An *addend* is a point made ready to be added: Y + X, Y − X, 2Z, 2dT.
+ */
+import { equalBytes } from '../bytes'
+import {
+  add,
+  copy,
+  invert,
+  isZero,
+  multiply,
+  ONE,
+  pack,
+  pickOfRow,
+  pickOfTwo,
+  reserve,
+  rootOfRatio,
+  signOf,
+  small,
+  square,
+  subtract,
+  unpack,
+  ZERO
+} from './field'
+import { ELEMENT, POINT, ROW_POINTS } from './fieldCode'
+
+/** Length of an encoded point and of an encoded scalar, in bytes. */
+export const POINT_BYTES = 32
+/** Digits of a scalar to the base 16. */
+const DIGITS = 2 * POINT_BYTES
+
+/** Where the coordinates lie behind X. */
+const [Y, Z, T] = [ELEMENT, 2 * ELEMENT, 3 * ELEMENT]
+
+export const newPoint = (): number => reserve(POINT)
+
+const [a, b, c, d, e] = [reserve(), reserve(), reserve(), reserve(), reserve()]
+/** `opposite` lies right behind `addend`. */
+const [addend, opposite, walker] = [newPoint(), newPoint(), newPoint()]
+
+/** d = −121665/121666. */
+const D = small(121_666)
+invert(D, D)
+multiply(D, D, small(-121_665))
+
+function setNeutral(p: number): void {
+  copy(p, ZERO)
+  copy(p + Y, ONE)
+  copy(p + Z, ONE)
+  copy(p + T, ZERO)
+}
+
+/** p becomes 2^times · p. */
+function double(p: number, times: number): void {
+  for (let i = 0; i < times; i++) {
+    square(a, p)
+    square(b, p + Y)
+    square(c, p + Z)
+    add(e, p, p + Y)
+    square(e, e)
+    add(d, a, b)
+    subtract(e, d, e)
+    subtract(a, a, b)
+    add(c, c, c)
+    add(c, c, a)
+    multiply(p, e, c)
+    multiply(p + Y, a, d)
+    multiply(p + Z, c, a)
+  }
+  // No doubling reads T.
+  multiply(p + T, e, d)
+}
+
+/** p becomes 8p. @returns false: it was of small order. Of all multiples of 8 only the neutral point has x = 0 */
+export function clearCofactor(p: number): boolean {
+  double(p, 3)
+  return !isZero(p)
+}
+
+function makeAddend(out: number, p: number): void {
+  add(out, p + Y, p)
+  subtract(out + Y, p + Y, p)
+  add(out + Z, p + Z, p + Z)
+  add(a, p + T, p + T)
+  multiply(out + T, a, D)
+}
+
+function negateAddend(out: number, q: number): number {
+  copy(out, q + Y)
+  copy(out + Y, q)
+  copy(out + Z, q + Z)
+  subtract(out + T, ZERO, q + T)
+  return out
+}
+
+function addAddend(p: number, q: number): void {
+  subtract(a, p + Y, p)
+  add(b, p + Y, p)
+  multiply(a, a, q + Y)
+  multiply(b, b, q)
+  multiply(c, p + T, q + T)
+  multiply(d, p + Z, q + Z)
+  subtract(e, b, a)
+  add(b, b, a)
+  subtract(a, d, c)
+  add(d, d, c)
+  multiply(p, e, a)
+  multiply(p + Y, d, b)
+  multiply(p + Z, a, d)
+  multiply(p + T, e, b)
+}
+
+/** p becomes p − q. */
+export function subtractPoint(p: number, q: number): void {
+  makeAddend(addend, q)
+  addAddend(p, negateAddend(opposite, addend))
+}
+
+function encoding(x: number, y: number): Uint8Array {
+  const bytes = pack(y)
+  bytes[POINT_BYTES - 1]! |= signOf(x) << 7
+  return bytes
+}
+
+/** RFC 8032 §5.1.3. @returns false for a wrong length, for y ≥ p, for x = 0 with a sign, and when no point of the curve has this y */
+export function decodePoint(p: number, bytes: Uint8Array): boolean {
+  if (bytes.length !== POINT_BYTES) return false
+  unpack(p + Y, bytes)
+  copy(p + Z, ONE)
+  square(a, p + Y)
+  multiply(b, a, D)
+  subtract(a, a, ONE)
+  add(b, b, ONE)
+  if (!rootOfRatio(p, a, b)) return false
+  if (signOf(p) !== bytes[POINT_BYTES - 1]! >> 7) subtract(p, ZERO, p)
+  multiply(p + T, p, p + Y)
+  return equalBytes(encoding(p, p + Y), bytes)
+}
+
+/** RFC 8032 §5.1.2. */
+export function encodePoint(p: number): Uint8Array {
+  invert(c, p + Z)
+  multiply(a, p, c)
+  multiply(b, p + Y, c)
+  return encoding(a, b)
+}
+
+const digits = new Int8Array(DIGITS)
+
+/** The digits −8…7 of a little-endian number below 2²⁵⁴, lowest first. */
+function readDigits(scalar: Uint8Array): void {
+  for (let i = 0, carry = 0; i < DIGITS; i++) {
+    const digit = (((scalar[i >> 1] ?? 0) >> (4 * (i & 1))) & 15) + carry
+    carry = (digit + 8) >> 4
+    digits[i] = digit - (carry << 4)
+  }
+}
+
+/** A table of multiples of one point. Each row serves a stretch of a scalar's digits, so more rows cost more to fill and save doublings at each use. */
+export class Multiples {
+  readonly #table: number
+  readonly #stretch: number
+
+  /** @param rows a power of two up to 64 */
+  constructor(readonly rows: number) {
+    this.#table = reserve(rows * ROW_POINTS * POINT)
+    this.#stretch = DIGITS / rows
+  }
+
+  /** From now on of this point, which stays as it is. */
+  fill(p: number): this {
+    makeAddend(addend, p)
+    for (let row = 0; row < this.rows; row++) {
+      if (row > 0) {
+        // The row before has ended at eight times its point.
+        double(walker, 4 * this.#stretch - 3)
+        makeAddend(addend, walker)
+      }
+      setNeutral(walker)
+      for (let i = 0; i < ROW_POINTS; i++) {
+        if (i > 0) addAddend(walker, addend)
+        makeAddend(this.#table + (row * ROW_POINTS + i) * POINT, walker)
+      }
+    }
+    return this
+  }
+
+  /**
+   * @param scalar little-endian, below 2²⁵⁴
+   * @param isSecret then the steps and the addresses are the same whatever the scalar is
+   * @returns `out`
+   */
+  times(out: number, scalar: Uint8Array, isSecret: boolean): number {
+    readDigits(scalar)
+    setNeutral(out)
+    for (let place = Math.min(this.#stretch - 1, 2 * scalar.length); place >= 0; place--) {
+      for (let row = 0; row < this.rows; row++) {
+        const first = this.#table + row * ROW_POINTS * POINT
+        const digit = digits[row * this.#stretch + place]!
+        if (isSecret) addAddend(out, pickUnseen(first, digit))
+        else if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT : negateAddend(opposite, first - digit * POINT))
+      }
+      if (place > 0) double(out, 4)
+    }
+    return out
+  }
+}
+
+function pickUnseen(first: number, digit: number): number {
+  const sign = digit >> 31
+  pickOfRow(addend, first, (digit ^ sign) - sign)
+  negateAddend(opposite, addend)
+  pickOfTwo(addend, addend, sign & 1)
+  return addend
+}
