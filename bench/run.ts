@@ -27,6 +27,7 @@ import { sync } from './sync'
 import { tab } from './tab'
 import { tabCost } from './tabCost'
 import { tabSimulator } from './tabSimulator'
+import { tabTasks } from './tabTasks'
 import { witness } from './witness'
 
 const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
@@ -48,13 +49,14 @@ const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
   witness,
   tab,
   'tab-cost': tabCost,
+  'tab-tasks': tabTasks,
   class: classroom,
   finality,
   leaving
 }
 
 /** These look at the page as it is built. */
-const IN_TABS = ['tab-simulator', 'light', 'tab', 'tab-cost', 'class', 'finality']
+const IN_TABS = ['tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })
 const names = values.only === undefined ? Object.keys(SUBJECTS) : [values.only]

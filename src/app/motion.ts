@@ -6,7 +6,7 @@
 /** Pause between two paintings, to which comes the wait for the next frame. */
 const PAUSE_MS = 80
 
-/** What nobody waits for to the moment comes so much earlier or later for company: when a clock strikes, the block comes in this time, and no eye takes a hand for wrong by it. */
+/** What nobody waits for to the moment comes so much earlier or later for company: no eye takes a hand for wrong by it. */
 const COMPANY_MS = 250
 
 /** @param now as `performance.now()` @returns whether it goes on */
@@ -35,15 +35,16 @@ export function show(change: () => void): void {
 
 /**
  * Makes a change that nobody waits for to the moment, such as the step of a clock: with the painting that comes about then, or by itself.
+ * @param lateMs how long it waits for company
  * @returns takes it back
  */
-export function showAround(ms: number, change: () => void): () => void {
+export function showAround(ms: number, change: () => void, lateMs = COMPANY_MS): () => void {
   // Each is its own, also where one function is given twice.
   const own = (): void => {
     clearTimeout(timer)
     change()
   }
-  const timer = setTimeout(() => underWay || showWaiting(), ms + COMPANY_MS)
+  const timer = setTimeout(() => underWay || showWaiting(), ms + lateMs)
   around.set(own, performance.now() + ms - COMPANY_MS)
   return () => {
     clearTimeout(timer)

@@ -40,7 +40,7 @@ const PARTED = {
 }
 const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no place for plots of its own; it keeps a small one in memory.' }
 /** Beat of the node: checks a slice of its state, and measures how long it was held up. */
-const PULSE_MS = 200
+const PULSE_MS = 500
 
 /** The plots' thread; `end` ends it. `cores`: processors of this machine. */
 export interface OpenedPlots {
@@ -141,6 +141,12 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.agent.follow()
     this.#mines?.follow()
     return effects
+  }
+
+  /** Between two blocks nodes only tell each other that they are here. */
+  protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
+    const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')
+    return isUpkeep && !effects.some(({ type }) => type === 'event')
   }
 
   protected async onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict> {

@@ -1,10 +1,11 @@
 <script lang="ts">
+  import type { Component } from 'svelte'
   import { t } from '../i18n'
   import { blockHref } from '../routes'
   import { shownStatus, STATUS_ICON } from '../logic/blockStatus'
   import { familyText } from '../logic/families'
   import { countdown } from '../logic/format'
-  import { layoutTree, type TreeRow } from '../logic/tree'
+  import { newestBlocks } from '../logic/strip'
   import { RAPID_MS } from '../logic/dial'
   import { glide } from '../motion'
   import { PIECES } from '../pieces'
@@ -14,52 +15,54 @@
   /** The newest heights as cards. The past lies to the left, and the newest block ends at the clock. */
   let { view, outlineMine }: { view: NodeState; outlineMine: boolean } = $props()
 
-  /** Cards in the strip of newest heights: several screens wide; older ones are on the Chain screen. */
-  const STRIP_BLOCKS = 16
+  /** Cards in the strip of newest heights: as many as the widest page shows, since each costs in every painting; older ones are on the Chain screen. */
+  const STRIP_BLOCKS = 8
 
-  const rows = $derived(view.chain ? layoutTree(view.chain).rows : [])
-  const decided = $derived(rows.filter(row => row.height > 0 && row.height < (view.round?.height ?? Infinity)).slice(0, STRIP_BLOCKS))
+  const decided = $derived(view.chain ? newestBlocks(view.chain, view.round?.height ?? Infinity, STRIP_BLOCKS) : [])
   /** Long enough to see where a block comes from, and over before anybody waits for it: in a quick room all is quicker. */
   const SLIDE_MS = 420
   const SLIDE_SHARE = 1 / 8
+  /** From one card to the next, in sixteenths of a rem: cards that move by whole pixels are copied, others are resampled. */
+  const STEP = 148
   let newest = 0
   /** A new block comes from the clock, and the others make room for it. */
   const slide = (height: number) => (list: Element) => {
     const isNext = height === newest + 1 && newest > 0
     newest = height
     const pace = view.status?.room.blockIntervalMs ?? 0
-    if (isNext && pace > RAPID_MS) glide(list, left => ({ transform: `translateX(calc(${left} * var(--step)))` }), Math.min(SLIDE_MS, SLIDE_SHARE * pace))
+    if (isNext && pace > RAPID_MS)
+      glide(list, left => ({ transform: `translateX(${Math.round(left * STEP) / 16}rem)` }), Math.min(SLIDE_MS, SLIDE_SHARE * pace))
   }
-  const mainOf = (row: TreeRow) => row.cells.find(cell => cell.main) ?? row.cells[0]
   const mineOf = (proposer: string) => outlineMine && view.me?.publicKey === proposer
+  /** Loaded once for all cards: each that waited for it by itself would be painted twice. */
+  let BlockPicture = $state<Component<{ height: number }>>()
+  $effect(() => {
+    if (outlineMine && !BlockPicture && decided.length > 0) void PIECES.blockPicture().then(piece => (BlockPicture = piece.default))
+  })
 </script>
 
 <!-- A region that scrolls must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="strip" aria-label={t.now.strip} tabindex="0">
   <ol {@attach slide(decided[0]?.height ?? 0)}>
-    {#each decided as row, i (row.height)}
-      {@const cell = mainOf(row)}
-      {#if cell}
-        {@const status = shownStatus(cell.block, view.lines.get(row.height)?.candidates)}
-        <li class={{ gap: decided[i + 1] && decided[i + 1]!.height !== row.height - 1 }}>
-          <a class="block block-frame" href={blockHref(cell.block.hash)} data-status={status} data-mine={mineOf(cell.block.proposer)}>
-            <span class="picture">
-              <Mark publicKey={cell.block.proposer} size="34px" eyes="open" />
-              {#if outlineMine}{#await PIECES.blockPicture() then { default: BlockPicture }}<BlockPicture height={row.height} />{/await}{/if}
-            </span>
-            <span class="maker struck"
-              ><Mark publicKey={cell.block.proposer} size="20px" />
-              <span class="name" translate={mineOf(cell.block.proposer) ? 'yes' : 'no'}>{mineOf(cell.block.proposer) ? t.you : cell.block.proposerName}</span
-              ></span
-            >
-            <span class="foot">
-              <span class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</span>
-              <span class="height">#{row.height}</span>
-            </span>
-          </a>
-        </li>
-      {/if}
+    {#each decided as block, i (block.height)}
+      {@const status = shownStatus(block, view.lines.get(block.height)?.candidates)}
+      <li class={{ gap: decided[i + 1] && decided[i + 1]!.height !== block.height - 1 }}>
+        <a class="block block-frame" href={blockHref(block.hash)} data-status={status} data-mine={mineOf(block.proposer)}>
+          <span class="picture">
+            <Mark publicKey={block.proposer} size="34px" eyes="open" />
+            {#if outlineMine && BlockPicture}<BlockPicture height={block.height} />{/if}
+          </span>
+          <span class="maker struck"
+            ><Mark publicKey={block.proposer} size="20px" />
+            <span class="name" translate={mineOf(block.proposer) ? 'yes' : 'no'}>{mineOf(block.proposer) ? t.you : block.proposerName}</span></span
+          >
+          <span class="foot">
+            <span class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</span>
+            <span class="height">#{block.height}</span>
+          </span>
+        </a>
+      </li>
     {:else}
       <li class="empty muted">{view.round ? familyText(view.round.rules).emptyIn(countdown(view.round.startAt - view.now())) : t.now.emptyStrip}</li>
     {/each}
@@ -79,8 +82,6 @@
     scrollbar-width: none;
   }
   ol {
-    /* From one block to the next. */
-    --step: calc(7.75rem + var(--gap-5));
     flex: none;
     gap: var(--gap-5);
     padding: 6px;

@@ -7,29 +7,32 @@
   const MARKS_PER_HOUR = 5
   /** On a smaller dial the marks would run into the words. */
   const MARKS_MIN_RADIUS = 170
+  /** The hand is drawn in parts: a step has only its own quarter of the face painted anew. */
+  const QUARTERS = [0, 0.25, 0.5, 0.75]
 
+  const at = (turn: number, far: number) => `${Math.sin(turn * 2 * Math.PI) * far} ${-Math.cos(turn * 2 * Math.PI) * far}`
   const inner = $derived(radius * (radius < MARKS_MIN_RADIUS ? 0.56 : 0.64))
+  const rail = $derived(inner + 5)
   const minutes = $derived(marks(i => i % MARKS_PER_HOUR !== 0, inner - 7))
   const hours = $derived(marks(i => i % MARKS_PER_HOUR === 0, inner - 12))
 
   function marks(which: (i: number) => boolean, from: number): string {
     return Array.from({ length: MARKS }, (_, i) => i)
       .filter(which)
-      .map(i => {
-        const [x, y] = [Math.sin((i / MARKS) * 2 * Math.PI), -Math.cos((i / MARKS) * 2 * Math.PI)]
-        return `M${x * from} ${y * from}L${x * (inner - 3)} ${y * (inner - 3)}`
-      })
+      .map(i => `M${at(i / MARKS, from)}L${at(i / MARKS, inner - 3)}`)
       .join('')
   }
 </script>
 
 <svg viewBox="{-size / 2} {-size / 2} {size} {size}" aria-hidden="true">
-  <circle class="rail" r={inner + 5} />
+  <circle class="rail" r={rail} />
   {#if radius >= MARKS_MIN_RADIUS}
     <path class="minutes" d={minutes} />
     <path class="hours" d={hours} />
   {/if}
-  {#if share > 0}<circle class="hand" r={inner + 5} pathLength="1" stroke-dasharray="{share} 1" transform="rotate(-90)" />{/if}
+  {#each QUARTERS as from (from)}
+    <path class="hand" d={share > from ? `M${at(from, rail)}A${rail} ${rail} 0 0 1 ${at(Math.min(share, from + 0.25), rail)}` : ''} />
+  {/each}
 </svg>
 
 <style>

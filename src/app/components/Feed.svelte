@@ -4,13 +4,18 @@
   import { EVENT_SIGN, feedRows, linkParts, type FeedFilter } from '../logic/feed'
   import { clockTime } from '../logic/format'
   import type { NodeState } from '../state/nodeState.svelte'
+  import { Seen } from '../state/seen.svelte'
   import Segments from './Segments.svelte'
 
   /** @prop wallClock false in the simulation, whose clock is virtual: times of day would be nonsense */
   let { view, wallClock }: { view: NodeState; wallClock: boolean } = $props()
 
+  /** Rows that fill the box. The others are there while it is in sight: a browser lays out and paints what is scrolled away, too. */
+  const BOX_ROWS = 7
+
+  const seen = new Seen()
   let filter = $state<FeedFilter>('all')
-  const rows = $derived(feedRows(view.events, filter))
+  const rows = $derived(feedRows(view.events, filter).slice(0, seen.now ? Infinity : BOX_ROWS))
   const filters = [
     ['all', t.now.filters.all],
     ['blocks', t.now.filters.blocks],
@@ -27,7 +32,7 @@
   </header>
   <!-- A region that scrolls must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="rows" role="group" aria-label={t.now.feed} tabindex="0">
+  <div class="rows" role="group" aria-label={t.now.feed} tabindex="0" {@attach seen.watch}>
     <ol>
       {#each rows as event (event.seq)}
         {@const linked = linkParts(event)}

@@ -50,6 +50,8 @@
   const STRETCH = 1.3
   /** Where blocks come faster, each one and its votes are simply there: half of the time something would fly. Only the chain moves on. */
   const UNHURRIED_MS = 3000
+  /** So long the stroke of midnight waits to be shown with what it brings: a node tells of a round within this time. */
+  const STRIKE_MS = 450
   /** Each is over before the next thing happens. */
   const TOSS_MS = 200
   const SIT_DOWN_MS = 260
@@ -101,7 +103,8 @@
       share = reading.share
       if (reading.nextMs === Infinity) return
       const next = at + reading.nextMs
-      forget = showAround((next - view.now()) / view.pace, () => read(Math.max(next, view.now())))
+      const strikes = round && next >= round.startAt
+      forget = showAround((next - view.now()) / view.pace, () => read(Math.max(next, view.now())), strikes ? STRIKE_MS : undefined)
     }
     // Who looks anew, or at a new round, sees the time with it.
     show(() => read(view.now()))

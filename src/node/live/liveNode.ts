@@ -23,7 +23,7 @@ import { RequestError } from '../ports'
 import type { Identity, Network, NodeStore, PeerId, PeerLink, Topic, Verdict } from '../ports'
 import type { EventBook } from '../views/eventBook'
 import type { LogBook } from '../views/logBook'
-import { LIVE_PACE_MS, Publisher } from '../views/publisher'
+import { LIVE_BUNCH_MS, LIVE_PACE_MS, Publisher } from '../views/publisher'
 import { NO_SIGNATURES } from '../views/signatures'
 import { Calls } from './calls'
 import { Door } from './door'
@@ -106,7 +106,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.publisher = new Publisher(
       { slices: () => this.slices(), eventsSince: seq => kind.events.since(seq), decorate: update => update },
       this.timers,
-      LIVE_PACE_MS
+      LIVE_PACE_MS,
+      LIVE_BUNCH_MS
     )
     this.#pulse = new Pulse(
       this.timers,
@@ -154,8 +155,13 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     const now = this.timers.now()
     const effects = this.kind.handle(input, now)
     for (const effect of effects) this.#perform(effect, now)
-    this.publisher.changed()
+    if (!this.isRoutine(input, effects)) this.publisher.changed()
     return effects
+  }
+
+  /** Whether nobody waits to see what came of an input: the beat takes it along. */
+  protected isRoutine(_input: SharedInput | OwnInput, _effects: readonly (SharedEffect | OwnEffect)[]): boolean {
+    return false
   }
 
   #perform(effect: SharedEffect | OwnEffect, now: number): void {
@@ -207,7 +213,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
 
   protected beat(): void {
     void this.keeper.measure()
-    this.publisher.changed()
+    this.publisher.routine()
   }
 
   protected bump(name: string): void {

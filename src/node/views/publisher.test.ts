@@ -29,16 +29,39 @@ class HandClock implements Clock {
   }
 }
 
-function setUp() {
+function setUp(bunchMs = 0) {
   const clock = new HandClock()
   const slices: Partial<NodeSlices> = { agents: [], peers: [] }
-  const publisher = new Publisher<Update>({ slices: () => slices, eventsSince: () => [], decorate: update => update }, clock)
+  const publisher = new Publisher<Update>({ slices: () => slices, eventsSince: () => [], decorate: update => update }, clock, 100, bunchMs)
   return { clock, slices, publisher }
 }
 
 const pulse = { from: 'a', to: 'b', kind: 'vote', height: 1, sentAt: 0, arriveAt: 1, lost: false } as const
 
 describe('the publisher', () => {
+  /** When updates come, after the first, while something changes every 50 ms for so long. */
+  async function toldAt(lastingMs, tell) {
+    const { clock, slices, publisher } = setUp(400)
+    const times = []
+    publisher.subscribe(() => void times.push(clock.time))
+    for (await clock.advance(0); clock.time < 4000; await clock.advance(50)) {
+      if (clock.time > lastingMs) continue
+      slices.round = { height: clock.time }
+      publisher[tell]()
+    }
+    return times.slice(1)
+  }
+
+  it('tells a bunch of changes once, when it is over, and one that goes on all the same', async () => {
+    expect(await toldAt(0, 'changed')).toEqual([100])
+    expect(await toldAt(200, 'changed')).toEqual([300])
+    expect(await toldAt(900, 'changed')).toEqual([400, 800, 1000])
+  })
+
+  it('looks seldom at what routine has changed, and does look', async () => {
+    expect(await toldAt(4000, 'routine')).toEqual([1600, 3200])
+  })
+
   it('sends every slice first, then only what changed', async () => {
     const { clock, slices, publisher } = setUp()
     const got: Update[] = []

@@ -9,6 +9,10 @@ import type { Clock } from '../clock'
 const GATHER_MS = 100
 /** Between two updates of a live node: four a second tell how a block becomes final, and each one is a painting of the page. */
 export const LIVE_PACE_MS = 250
+/** While changes keep coming, a live node's update waits for their end so long at most: where a block is final in this time, it is painted once. */
+export const LIVE_BUNCH_MS = 400
+/** What time and routine change, such as who counts as present, is looked at so often where nothing else happens: each look derives all views. */
+const ROUTINE_MS = 1500
 /** Pulses kept for the next update; more are counted, not sent. */
 const PULSES_KEPT = 256
 
@@ -59,13 +63,18 @@ export class Publisher<U extends Update> {
   #pulses: Pulse[] = []
   #dropped = 0
   #toldAt = -Infinity
+  #lookedAt = -Infinity
+  /** The first and the newest change that wait to be told. */
+  #bunch = { from: -Infinity, to: -Infinity }
   readonly #texts = new Map<string, { slice: unknown; text: string }>()
 
   constructor(
     readonly source: PublisherSource<U>,
     readonly clock: Clock,
     /** Least time between two updates. */
-    readonly paceMs = GATHER_MS
+    readonly paceMs = GATHER_MS,
+    /** Longest wait for the end of a bunch of changes. */
+    readonly bunchMs = 0
   ) {}
 
   subscribe(listener: Subscriber<U>['listener']): number {
@@ -94,7 +103,16 @@ export class Publisher<U extends Update> {
   /** Something may have changed: an update follows, with all that changes until then. */
   changed(): void {
     this.#due = true
-    if (this.#cancel === null) this.#tell(Math.max(GATHER_MS, this.#toldAt + this.paceMs - this.clock.now()))
+    const now = this.clock.now()
+    this.#bunch.to = now
+    if (this.#cancel !== null) return
+    this.#tell(Math.max(GATHER_MS, this.#toldAt + this.paceMs - now))
+    this.#bunch.from = now
+  }
+
+  /** Time has passed, or something has happened that seldom shows. To be called again and again. */
+  routine(): void {
+    if (this.#cancel === null && Math.abs(this.clock.now() - this.#lookedAt) >= ROUTINE_MS) this.changed()
   }
 
   stop(): void {
@@ -108,10 +126,16 @@ export class Publisher<U extends Update> {
     this.#cancel?.()
     this.#cancel = null
     if (!this.#visible || this.#subscribers.size === 0) return
-    this.#cancel = this.clock.after(inMs, () => {
-      this.#cancel = null
-      if (this.#due && this.#visible) this.#push()
-    })
+    this.#bunch.from = -Infinity
+    this.#cancel = this.clock.after(inMs, () => this.#ring())
+  }
+
+  #ring(): void {
+    const { from, to } = this.#bunch
+    const leftMs = Math.min(to + GATHER_MS, from + this.bunchMs) - this.clock.now()
+    // More is left only by a clock that was set back.
+    this.#cancel = leftMs > 0 && leftMs <= GATHER_MS ? this.clock.after(leftMs, () => this.#ring()) : null
+    if (this.#cancel === null && this.#due && this.#visible) this.#push()
   }
 
   #push(): void {
@@ -124,6 +148,7 @@ export class Publisher<U extends Update> {
     this.#dropped = 0
     const now = this.clock.now()
     const toldAt = this.#toldAt
+    this.#lookedAt = now
     for (const [id, subscriber] of this.#subscribers) {
       if (subscriber.busy) {
         this.#due = true

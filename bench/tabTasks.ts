@@ -1,0 +1,48 @@
+/** Whether the Live screen is held up when blocks land in a room of ten: one tab that somebody looks at, and nine servers on the same machine. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { status, waitForStatus } from '../e2e/support/node'
+import { startServer } from '../e2e/support/server'
+import { duration, figure } from './report'
+import type { Report, Row } from './report'
+import { Windows } from './windows'
+
+const NODES = 10
+const BLOCK_INTERVAL_MS = 2000
+/** Until all of them vote: two epochs and more. */
+const PATIENCE_MS = 180_000
+const MEASURED_MS = 30_000
+const RUNS = 3
+
+export async function tabTasks(): Promise<Report> {
+  const first = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
+  const servers = [first]
+  const windows = await Windows.open()
+  try {
+    while (servers.length < NODES - 1) servers.push(await startServer({ env: { QUORUMBLE_JOIN: first.url } }))
+    const page = await windows.page(first.url)
+    await page.waitForFunction(() => window.quorumble !== undefined)
+    await page.evaluate(() => window.quorumble!.join())
+    await waitForStatus(page, 'a room in which ten vote', ({ quorum }) => quorum.validators === NODES, PATIENCE_MS)
+    const seen = await page.evaluateHandle(() => {
+      const tasks: number[] = []
+      new PerformanceObserver(list => tasks.push(...list.getEntries().map(task => task.duration))).observe({ type: 'longtask' })
+      return tasks
+    })
+    const taken = () => seen.evaluate(tasks => tasks.splice(0))
+    const rows: Row[] = []
+    while (rows.length < RUNS) {
+      const before = await status(page)
+      await sleep(MEASURED_MS)
+      const tasks = await taken()
+      const blocks = (await status(page)).finalHeight - before.finalHeight
+      rows.push({ what: `${blocks} blocks`, absolute: tasks.map(ms => duration(ms)).join(', ') || 'none', ratio: figure(tasks.length / blocks) })
+    }
+    await page.evaluate('setTimeout(() => { for (const until = Date.now() + 80; Date.now() < until; ); })')
+    await sleep(BLOCK_INTERVAL_MS)
+    if ((await taken()).length === 0) throw new Error('a long task that was made on purpose went unseen: nothing measured here would mean anything')
+    return { title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s each`, ratioOf: 'tasks a block', rows }
+  } finally {
+    await windows.close()
+    await Promise.all(servers.map(server => server.stop()))
+  }
+}
