@@ -134,10 +134,22 @@ function leaveOutFields(): Plugin {
   }
 }
 
+/** SSZ types also turn values into JSON and back, which nobody asks of them in a worker. */
+const JSON_METHODS = /^ {4}(?:to|from)Json\(\w+\) \{\n.*?\n {4}\}\n/gms
+const SSZ_TYPES = /\/node_modules\/@chainsafe\/ssz\/lib\/type\/\w+\.js$/
+
+function leaveOutJson(): Plugin {
+  return {
+    name: 'leave-out-json',
+    apply: 'build',
+    transform: (code, id) => (SSZ_TYPES.test(id) ? { code: code.replace(JSON_METHODS, ''), map: null } : null)
+  }
+}
+
 /** Sentences about wrong calls: the code here makes none of them. */
-const LONG_WORDS = /\b(Error|super)\((?:`[^`]{20,}`|'[^']{20,}'|"[^"]{20,}")\)/g
+const LONG_WORDS = /\b(Error|InvalidParametersError|super)\((?:`[^`]{20,}`|'[^']{20,}'|"[^"]{20,}")\)/g
 const WORDY =
-  /\/node_modules\/(?:(?:multiformats|uint8arraylist|uint8-varint|protons-runtime|it-[\w-]+|@noble\/\w+|@libp2p\/crypto)\/.*|@chainsafe\/(?:persistent-merkle-tree\/lib\/.*|ssz\/lib\/(?:view|viewDU|util)\/.*)|@libp2p\/webrtc\/dist\/src\/error)\.js$/
+  /\/node_modules\/(?:(?:multiformats|uint8arraylist|uint8-varint|protons-runtime|it-[\w-]+|@noble\/\w+|@libp2p\/crypto)\/.*|@chainsafe\/(?:persistent-merkle-tree\/lib\/.*|ssz\/lib\/(?:view|viewDU|util)\/.*)|@libp2p\/webrtc\/dist\/src\/error|@libp2p\/gossipsub\/dist\/src\/score\/peer-score-params)\.js$/
 
 function leaveOutWords(): Plugin {
   return {
@@ -208,10 +220,12 @@ export default defineConfig({
       treeshake: { propertyReadSideEffects: false, unknownGlobalSideEffects: false },
       // Whoever loads a part of the rules loads all of them: apart they would be packed worse.
       output: {
-        codeSplitting: { groups: [{ name: 'rules', test: /\/src\/core\/(?:families|state|taste|proof\/branch|consensus\/(?:validatorSet|certificates))/ }] }
+        codeSplitting: {
+          groups: [{ name: 'rules', test: /\/src\/core\/(?:families|state|taste|light\/schema|proof\/branch|consensus\/(?:validatorSet|certificates))/ }]
+        }
       }
     },
-    plugins: () => [leaveOut(), leaveOutLog(), leaveOutFields(), leaveOutWords(), shortenWasm(), licences.collect, loadSurely()]
+    plugins: () => [leaveOut(), leaveOutLog(), leaveOutFields(), leaveOutJson(), leaveOutWords(), shortenWasm(), licences.collect, loadSurely()]
   },
   optimizeDeps: { include: WORKER_DEPENDENCIES },
   build: {
