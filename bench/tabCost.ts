@@ -20,7 +20,7 @@ const BLOCK_INTERVAL_MS = 2000
 const PATIENCE_MS = 180_000
 /** A page that has just been opened is still being compiled, and one that has just been hidden tidies its memory: people leave a tab open for longer. */
 const SETTLE_MS = 45_000
-const MEASURED_MS = 20_000
+const MEASURED_MS = 60_000
 const TRACED_MS = 6000
 
 type Part = 'the page' | 'the node and its workers' | 'painting' | 'browser and network'

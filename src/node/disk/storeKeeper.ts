@@ -19,6 +19,8 @@ const MAX_WAITING_VOTES = 64
 const CHUNKS_AT_ONCE = 32
 /** How often the store is asked how full it is. */
 const USAGE_EVERY_MS = 5000
+/** The same while nobody looks. Blocks can only go with a new snapshot, and each of those has the store asked at once. */
+const UNSEEN_USAGE_MS = 30_000
 /** What a node may take on a person's disk without being asked: some weeks of a busy room. */
 const BUDGET_BYTES = 300_000_000
 /** Part of what the browser gives the site that it may take: promises and the nodes of other tabs need room on a small disk, too. */
@@ -233,9 +235,9 @@ export class StoreKeeper {
   }
 
   /** To be called now and then; asks the store when it is time to. */
-  async measure(): Promise<void> {
+  async measure(isSeen = true): Promise<void> {
     const now = this.clock.now()
-    if (now < this.#usageAt) return
+    if (this.#usageAt > 0 && now < this.#usageAt + (isSeen ? 0 : UNSEEN_USAGE_MS - USAGE_EVERY_MS)) return this.#tellFindings().catch(() => undefined)
     this.#usageAt = now + USAGE_EVERY_MS
     try {
       this.#usage = await this.store.usage()

@@ -212,7 +212,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   protected beat(): void {
-    void this.keeper.measure()
+    void this.keeper.measure(this.publisher.isVisible)
     this.publisher.routine()
   }
 

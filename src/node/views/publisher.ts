@@ -88,6 +88,10 @@ export class Publisher<U extends Update> {
     this.#subscribers.delete(id)
   }
 
+  get isVisible(): boolean {
+    return this.#visible
+  }
+
   setVisible(visible: boolean): void {
     this.#visible = visible
     if (visible) this.#tell(0)

@@ -63,7 +63,7 @@ export class TabNetwork implements Network {
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
     if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`a gossip message has at most ${MAX_GOSSIP_BYTES} bytes, not ${bytes.length}`)
-    this.#post({ op: 'gossip', from: this.peerId, except: [...this.#cut], topic, bytes })
+    if (this.#tabs.size > 0) this.#post({ op: 'gossip', from: this.peerId, except: [...this.#cut], topic, bytes })
     const tabs = [...this.#tabs.keys()]
     return Promise.resolve({ sent: tabs.filter(peer => !this.#cut.has(peer)), failed: tabs.filter(peer => this.#cut.has(peer)) })
   }
