@@ -20,7 +20,7 @@ import { compose, createNetwork, makeBlock } from '../src/core/testing/network'
 import type { TestNetwork } from '../src/core/testing/network'
 import { encodeMessage } from '../src/core/wire'
 import { storedBlock } from '../src/node/peers/answers'
-import { Ingress, isRefusal } from '../src/node/peers/ingress'
+import { EVERYBODY, Ingress, isRefusal } from '../src/node/peers/ingress'
 import { EMPTY_BATCH } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
 import { createNodeFast } from '../src/platform/crypto/nodeFast'
@@ -75,7 +75,7 @@ function sample(amount: bigint): Sample {
 /** One node that has seen nothing yet but the parent. */
 function importer({ network, parent }: Sample, store: NodeStore, verifier: AsyncVerifier): (bytes: Uint8Array) => Promise<void> {
   const { networkId, rules } = network
-  const ingress = new Ingress({ networkId, finalHeight: () => 0, isMember: () => true, isAgent: () => true })
+  const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
   // A parent that has computed nothing yet, as a block meets it: the ranking is kept per state.
   const tree = new BlockTree(rules, rootEntry(parent.hashBytes, parent.header, new WorldState(parent.state!.view, parent.state!.index)))
   return async bytes => {

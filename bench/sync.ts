@@ -83,7 +83,7 @@ const REQUESTS = { manifest: 'manifestRequest', stateHeader: 'stateHeaderRequest
 function measure(chain: LightChain, agents: number): Row {
   const server = new Server(chain, agents)
   const { networkId } = chain.network
-  const door = new Ingress({ networkId, finalHeight: () => 0, isMember: () => null, isAgent: () => true })
+  const door = new Ingress({ networkId, finalHeight: () => 0, setAt: () => null, isAgent: () => true })
   const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
   const sync = new SnapshotSync(chain.network, genesisTrust(chain.genesis), genesisState(chain.genesis, new StateIndex()), 0)
   sync.setPeers([LIAR, STALLED, ...HONEST])

@@ -2,19 +2,13 @@
 import '../src/bridge/loadPart'
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
-import { VerificationCache } from '../src/core/crypto/verificationCache'
-import { createPrefetch } from '../src/core/crypto/verifier'
-import { createWebCryptoFast } from '../src/platform/crypto/webCryptoFast'
+import { openSign } from '../src/core/crypto/openSign'
 import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/simulation'
+import { tabComputeThread } from '../src/tab/computeThread'
 
-/** Workers verify by promise only, where the origin has WebCrypto; elsewhere the slow way, on the spot. */
-async function platform(): Promise<SimPlatform> {
-  const cache = new VerificationCache()
-  const fast = await createWebCryptoFast(globalThis.crypto.subtle)
-  return fast === null ? { fastVerify: null, cache } : { fastVerify: null, cache, prefetch: createPrefetch({ cache, fast }) }
-}
+const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, fastSign: openSign, openJudge: () => tabComputeThread(true) })
 
 /** Half a megabyte that only somebody's own rules need. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()

@@ -35,6 +35,7 @@ export function fromHex(text: string): Uint8Array | null {
 
 /** Equal length and content. Not constant time: never compare secrets with it. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
+  if (a === b) return true
   if (a.length !== b.length) return false
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false
   return true
@@ -76,9 +77,7 @@ export function fromUtf8(bytes: Uint8Array): string | null {
 /** Unsigned 32 bits, little-endian (the byte order of SSZ). @throws RangeError unless an integer in [0, 2³²) */
 export function u32le(value: number): Uint8Array {
   if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff) throw new RangeError(`not a u32: ${value}`)
-  const bytes = new Uint8Array(4)
-  new DataView(bytes.buffer).setUint32(0, value, true)
-  return bytes
+  return Uint8Array.of(value, value >> 8, value >> 16, value >> 24)
 }
 
 /** Unsigned 64 bits, little-endian (the byte order of SSZ). A number must be a safe integer. @throws RangeError outside [0, 2⁶⁴) */

@@ -43,6 +43,15 @@ export function encode<T>(schema: Schema<T>, value: T): Uint8Array {
   return bench.uint8Array.slice(0, size)
 }
 
+/** One byte, and the value behind it. */
+export function encodeBehind<T>(first: number, schema: Schema<T>, value: T): Uint8Array {
+  const size = 1 + schema.value_serializedSize(value)
+  const written = size > BENCH_BYTES ? viewsOf(new Uint8Array(size)) : bench
+  written.uint8Array[0] = first
+  schema.value_serializeToBytes(written, 1, value)
+  return written === bench ? bench.uint8Array.slice(0, size) : written.uint8Array
+}
+
 /** @returns whether this value is written with just these bytes */
 function isWrittenAs<T>(schema: Schema<T>, value: T, bytes: Uint8Array): boolean {
   if (schema.value_serializedSize(value) !== bytes.length) return false

@@ -7,6 +7,7 @@ import { concat, equalBytes, toHex, u32le, utf8 } from './bytes'
 import { sha256, taggedHash } from './crypto/hash'
 import type { Signer } from './crypto/ed25519'
 import { encode } from './codec'
+import { memo } from './memo'
 import { ChainConfig, Genesis, Header, Opinion, Presence, Rest, Transaction, UnsignedTransaction } from './schema'
 import type { RecordClaim, Vote } from './schema'
 
@@ -19,9 +20,7 @@ const TAG_CLAIM = utf8('quorumble/claim/1')
 const TAG_OPINION = utf8('quorumble/opinion/1')
 const TAG_REST = utf8('quorumble/rest/1')
 
-export function networkIdOf(genesis: Genesis): Uint8Array {
-  return taggedHash('genesis', encode(Genesis, genesis))
-}
+export const networkIdOf = memo((genesis: Genesis) => taggedHash('genesis', encode(Genesis, genesis)))
 
 /** 20 bytes; the short public name of a key. */
 export function agentIdOf(publicKey: Uint8Array): Uint8Array {
@@ -30,8 +29,6 @@ export function agentIdOf(publicKey: Uint8Array): Uint8Array {
 
 /** Headers, transactions and bodies are never changed once they are made, so what was computed from the very same object need not be computed again. */
 const blockHashes = new WeakMap<Header, { networkId: Uint8Array; hash: Uint8Array }>()
-const transactionRoots = new WeakMap<readonly Transaction[], Uint8Array>()
-const transactionIds = new WeakMap<Transaction, Uint8Array>()
 
 export function blockHash(networkId: Uint8Array, header: Header): Uint8Array {
   const known = blockHashes.get(header)
@@ -42,17 +39,9 @@ export function blockHash(networkId: Uint8Array, header: Header): Uint8Array {
 }
 
 /** Merkle root of a body. */
-export function transactionRoot(transactions: readonly Transaction[]): Uint8Array {
-  let root = transactionRoots.get(transactions)
-  if (root === undefined) transactionRoots.set(transactions, (root = bodyRoot(transactions)))
-  return root
-}
+export const transactionRoot = memo((transactions: readonly Transaction[]) => bodyRoot(transactions))
 
-export function transactionId(transaction: Transaction): Uint8Array {
-  let id = transactionIds.get(transaction)
-  if (id === undefined) transactionIds.set(transaction, (id = taggedHash('txid', encode(Transaction, transaction))))
-  return id
-}
+export const transactionId = memo((transaction: Transaction) => taggedHash('txid', encode(Transaction, transaction)))
 
 export function proposalBytes(networkId: Uint8Array, hash: Uint8Array): Uint8Array {
   return concat(TAG_PROPOSAL, networkId, hash)

@@ -2,8 +2,7 @@
  * Messages between peers: one byte of kind, then the canonical bytes of that kind's schema. Gossip kinds start at 1, requests at 32,
  * replies at 64, so that a message handed to the wrong door is refused by its first byte.
  */
-import { concat } from './bytes'
-import { decode } from './codec'
+import { decode, encodeBehind } from './codec'
 import type { Schema } from './codec'
 import { StateHeaderReply, StateHeaderRequest } from './light/schema'
 import { MAX_BLOCK_BYTES, MAX_WITNESS_REPLY } from './limits'
@@ -86,7 +85,7 @@ const byId = new Map<number, MessageName>(Object.entries(MESSAGES).map(([name, {
 
 export function encodeMessage<N extends MessageName>(kind: N, value: MessageOf<N>['value']): Uint8Array {
   const { id, schema } = MESSAGES[kind]
-  return concat(Uint8Array.of(id), (schema as unknown as Schema<typeof value>).serialize(value))
+  return encodeBehind(id, schema as unknown as Schema<typeof value>, value)
 }
 
 /** The same of a whole message. */

@@ -2,7 +2,7 @@
  * What the parts of one node share: the facts they all look at, and the tray into which each lays what it wants done. The desk decides nothing; a part that has a subject
  * of its own (anchors, catching up, own transactions …) keeps its own state and meets the others only here.
  */
-import { toHex } from '../core/bytes'
+import { hexOf, toHex } from '../core/bytes'
 import type { BlockEntry, BlockTree } from '../core/chain/blockTree'
 import type { ChainRules } from '../core/chain/execute'
 import { Mempool } from '../core/chain/mempool'
@@ -116,7 +116,7 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
   }
 
   isPresent(publicKey: string, since: number): boolean {
-    return publicKey === toHex(this.publicKey) ? this.maySpeak : (this.heard.get(publicKey) ?? -Infinity) >= since
+    return publicKey === hexOf(this.publicKey) ? this.maySpeak : (this.heard.get(publicKey) ?? -Infinity) >= since
   }
 
   /** Something that it signed at this time, of a clock about right, says that it was here then. */

@@ -467,7 +467,7 @@ export class NodeCore {
   #setClock(now: number): void {
     const { clock, knowsLeaving, publicKey } = this.#desk
     const set = this.rounds.setAt(this.rounds.round)
-    if (set !== null && knowsLeaving) clock.settle(clock.toOwn(now), toHex(publicKey), set, this.tree.final.height)
+    if (set !== null && knowsLeaving) clock.settle(clock.toOwn(now), hexOf(publicKey), set, this.tree.final.height)
   }
 
   // -------------------------------------------------------------------------------------------------------- requests and replies

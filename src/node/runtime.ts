@@ -2,7 +2,7 @@
  * A live full node: what it has beyond every live node (live/liveNode.ts) is a chain on its disk,
  * promises, peers to serve, an agent, and blocks to show.
  */
-import { fromHex, hexOf, toHex } from '../core/bytes'
+import { fromHex, toHex } from '../core/bytes'
 import type { Failure, Result } from '../core/result'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../bridge/api'
@@ -111,7 +111,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       context: {
         networkId: core.networkId,
         finalHeight: () => core.tree.final.height,
-        isMember: (publicKey, height) => core.rounds.setAt(height)?.weights.has(hexOf(publicKey)) ?? null,
+        setAt: height => core.rounds.setAt(height),
         isAgent: publicKey => core.agent(publicKey) !== null
       },
       events: narrator,

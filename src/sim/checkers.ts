@@ -2,7 +2,7 @@
  * The safety invariants, apart from the system that they judge. They see what honest nodes finalise, sign and store, keep their own second computation of the
  * state from genesis on, and never read a node's opinion of itself. A violation is an exception that ends the run.
  */
-import { equalBytes, fromHex, toHex } from '../core/bytes'
+import { equalBytes, fromHex, hexOf, toHex } from '../core/bytes'
 import { executeBlock } from '../core/chain/execute'
 import type { ChainRules } from '../core/chain/execute'
 import { HOT_STATES } from '../core/chain/stateCache'
@@ -12,7 +12,8 @@ import { genesisState } from '../core/genesis'
 import { FAMILY_SPACETIME } from '../core/families/spacetime/rules'
 import { SpaceClaim } from '../core/families/spacetime/claim'
 import { HEIGHT_WINDOW, KEPT_FINAL_BLOCKS, MAX_KNOWN_PEERS, MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS, MAX_ORPHANS, MAX_REQUESTS } from '../core/limits'
-import { Block, Certificate, HeartbeatPayload, ReanchorPayload, State, Transaction, VOTE_FINALISE, VOTE_NOTARISE } from '../core/schema'
+import { memo } from '../core/memo'
+import { Block, HeartbeatPayload, ReanchorPayload, State, Transaction, VOTE_FINALISE, VOTE_NOTARISE } from '../core/schema'
 import type { Header } from '../core/schema'
 import { blockHash } from '../core/signing'
 import { joinState } from '../core/state/chunks'
@@ -30,6 +31,7 @@ import { ExecutionMemo } from './executionMemo'
 import { PromiseBook } from './promiseBook'
 import { restOfRows, restsAt } from '../core/consensus/rest'
 import type { Rest } from '../core/consensus/rest'
+import { StoredVoters } from './storedVoters'
 import { Violation } from './violation'
 
 /** States of the reference chain that are kept, heights: more than any epoch's sets or any snapshot reach back. */
@@ -85,13 +87,14 @@ export class Checkers {
   /** Bytes of the newest reference state: S7 compares what is left of it after the next block. */
   #newest: Uint8Array
   /** Final block of each node whose line of proposers has been looked at. */
-  readonly #lineOf = new Map<number, string>()
+  readonly #lineOf = new Array<string>()
   /** Final height of each node, as its disk knows it. */
   readonly #finalOf = new Map<number, number>()
   readonly #rests = new Map<number, Rest | null>()
   readonly #promises = new PromiseBook()
   /** Number of the node by its key, hex. */
   readonly #nodes: ReadonlyMap<string, number>
+  readonly #voters: StoredVoters
   /** Announced by honest nodes, by height. */
   readonly #proposed = new Map<number, Proposed[]>()
   readonly #claims = new Map<string, number>()
@@ -114,7 +117,8 @@ export class Checkers {
   ) {
     this.#rules = rules
     const keys = options.keys ?? rules.genesis.agents.map(({ publicKey }) => publicKey)
-    this.#nodes = new Map(keys.map((publicKey, node) => [toHex(publicKey), node]))
+    this.#nodes = new Map(keys.map((publicKey, node) => [hexOf(publicKey), node]))
+    this.#voters = new StoredVoters(keys)
     const state = genesisState(rules.genesis, new StateIndex())
     this.#chain = [{ hash: toHex(rules.networkId), timestamp: state.timestamp, state }]
     this.#supply = supplyOf(state)
@@ -362,6 +366,7 @@ export class Checkers {
    * Executions of `checkStored`, apart from everybody else's: disks that hold the same block on the same parent are replayed once.
    */
   readonly #replays = new ExecutionMemo(false)
+  readonly #bytesOf = memo((state: WorldState) => state.encode())
 
   /** S8, second half: who starts from what a node has stored stands where a replay from genesis stands. For the end of a run. */
   checkStored(node: number, stored: Stored | null): void {
@@ -369,7 +374,7 @@ export class Checkers {
     const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored)
     const reference = this.#chain[final.height]
     if (final.hash !== reference?.hash) throw new Violation('S8', `node ${node}: a start from its disk leads to another block at ${final.height}`)
-    if (reference.state !== null && (final.state === null || !equalBytes(final.state.encode(), reference.state.encode())))
+    if (reference.state !== null && (final.state === null || !equalBytes(this.#bytesOf(final.state), this.#bytesOf(reference.state))))
       throw new Violation('S8', `node ${node}: a start from its disk leads to another state at ${final.height}`)
   }
 
@@ -398,21 +403,21 @@ export class Checkers {
 
   /** S3: distinct members of the set at that height, more than two thirds of its weight. Counted anew, not by the code under test. */
   #checkQuorum(node: number, { kind, hash, bytes }: StoredCertificate): void {
-    const decoded = decode(Certificate, bytes)
-    if (!decoded.ok || decoded.value.kind !== (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) || toHex(decoded.value.hash) !== hash)
+    const read = this.#voters.read(bytes)
+    if (read?.kind !== (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) || read.hash !== hash)
       throw new Violation('S3', `node ${node} has stored a certificate that is none`)
-    const { height, signatures } = decoded.value
+    const { height, voters } = read
     // A jump over more than the checkers have seen cannot be judged yet; the blocks below are checked one by one right after.
     const set = this.setAt(height)
     if (set === undefined) return
-    const voters = new Set(signatures.map(({ voter }) => toHex(voter)))
+    const areDistinct = voters.every((voter, i) => i === 0 || voters[i - 1]! < voter) || new Set(voters).size === voters.length
     for (const voter of voters) {
       const index = this.#nodes.get(voter)
       if (index !== undefined && this.options.isHonest?.(index) === true && !this.#promises.hasVoted(index, kind, height, hash))
         throw new Violation('S3', `node ${node}: the certificate of ${height} holds a vote that node ${index} never gave`)
     }
-    const weightIn = ({ weights }: ValidatorSet): number => [...voters].reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
-    const isQuorumOf = (known: ValidatorSet): boolean => voters.size === signatures.length && 3 * weightIn(known) > 2 * known.total
+    const weightIn = ({ weights }: ValidatorSet): number => voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
+    const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
     if (isQuorumOf(set)) return
     // Votes that were given before an anchor was heard of make a notarisation by the set of then, be it an earlier anchor's: it admits the next block, and makes nothing final.
     if (kind !== 'notarise' || !this.#setsBefore(height).some(isQuorumOf))
@@ -457,12 +462,17 @@ export class Checkers {
     throw new Violation('S5', `node ${node} says at ${height} what its disk has not promised`)
   }
 
+  /** Whether `ranked` has looked at this node on its final block. */
+  isRanked(node: number, { tree }: Pick<NodeCore, 'tree'>): boolean {
+    return this.#lineOf[node] === tree.final.hash
+  }
+
   /** F3: whatever order messages came in, a node that stands on a final block has the same line of proposers after it as the second computation. */
   ranked(node: number, { rules, tree }: Pick<NodeCore, 'rules' | 'tree'>): void {
     const { height, hash, state } = tree.final
     const reference = this.#chain[height]
-    if (this.#lineOf.get(node) === hash || state === null || reference?.state == null || reference.hash !== hash) return
-    this.#lineOf.set(node, hash)
+    if (state === null || reference?.state == null || reference.hash !== hash) return
+    this.#lineOf[node] = hash
     const own = rules.familyOf(state).ranking(state)
     const expected = this.#rules.familyOf(reference.state).ranking(reference.state)
     if (own.length !== expected.length || own.some(({ publicKey }, rank) => !equalBytes(publicKey, expected[rank]!.publicKey)))
@@ -528,10 +538,12 @@ function pathTo(hash: string, from: number, chain: readonly Reference[], batch: 
   return path
 }
 
+const blockIn = memo((bytes: Uint8Array) => decode(Block, bytes))
+
 /** What a node stores now, or has stored before. */
 function blockOf(hash: string, batch: CommitBatch, store: StoreView): Block | null {
   const bytes = batch.blocks.find(block => block.hash === hash)?.bytes ?? store.block(hash)?.bytes ?? null
-  const block = bytes === null ? null : decode(Block, bytes)
+  const block = bytes === null ? null : blockIn(bytes)
   return block?.ok === true ? block.value : null
 }
 

@@ -2,7 +2,6 @@
  * Carries what nodes say to each other: gossip, requests and replies, through ingress into the core. It plans arrivals on the simulated network and judges each
  * message once, whoever reads it.
  */
-import type { SignatureCheck } from '../core/crypto/ed25519'
 import type { SyncVerifier } from '../core/crypto/verifier'
 import { assert, fail, ok } from '../core/result'
 import { messageBytes } from '../core/wire'
@@ -28,8 +27,6 @@ import type { SimNode } from './simNode'
 
 /** A request without an answer fails after this long. */
 const REQUEST_TIMEOUT_MS = 3000
-/** Messages whose signatures are still to be judged ahead; a driver that never does so keeps no more than these. */
-const MAX_UNVERIFIED = 65_536
 
 /** What is planned for a message under way. */
 export type Delivery =
@@ -45,7 +42,7 @@ export interface CourierHost {
   readonly scenario: Scenario
   readonly observer: SentObserver
   readonly hands: Hands | null
-  readonly platform: { readonly prefetch?: unknown; readonly shareMessages?: boolean }
+  readonly platform: { readonly shareMessages?: boolean }
   plan(at: number, delivery: Delivery): void
   /** An honest node says this. */
   said(node: SimNode, message: MessageOf<GossipName>): void
@@ -84,11 +81,6 @@ export interface SentObserver {
   sent?(sent: { from: number; to: number; message: SharedMessage; sentAt: number; arriveAt: number; lost: boolean }): void
 }
 
-/** A message under way whose signatures may be judged ahead. */
-interface Unverified {
-  readonly opened: { readonly checks: readonly SignatureCheck[] } | Refusal
-}
-
 /** When the first copy of a message reaches a node, as far as it has been sent; Infinity: never. */
 function dueAt({ due }: SharedMessage, node: number): number {
   return due?.get(node) ?? Infinity
@@ -105,7 +97,6 @@ export class Courier {
   /** Peer id of each node. */
   readonly #names: readonly PeerId[]
   readonly #proven: Proven = new WeakSet()
-  #unverified: Unverified[] = []
 
   constructor(
     readonly networkId: Uint8Array,
@@ -117,15 +108,6 @@ export class Courier {
     this.#names = Array.from({ length: network.nodes }, (_, i) => String(i))
   }
 
-  /** The signatures of all messages sent since the last call. */
-  takeUnverified(): SignatureCheck[] {
-    const readings = this.#unverified
-    this.#unverified = []
-    const checks: SignatureCheck[] = []
-    for (const { opened } of readings) if (!isRefusal(opened)) checks.push(...opened.checks)
-    return checks
-  }
-
   /** Hands a message of this node to all others; a liar says something else instead. */
   publish(node: SimNode, topic: Topic, said: MessageOf<GossipName>): void {
     const bytes = messageBytes(said)
@@ -135,7 +117,6 @@ export class Courier {
     assert(decoded.ok, 'an honest node says what can be read')
     this.host.said(node, decoded.value)
     for (let to = 0; to < this.host.nodes.length; to++) if (to !== node.index) this.#send(node.index, to, message)
-    this.#awaitVerdict(message.reading)
   }
 
   /** What a liar says, in its own time. */
@@ -143,7 +124,6 @@ export class Courier {
     for (const { topic, bytes, to, afterMs } of said) {
       const message = this.pool.of(topic, bytes)
       for (const receiver of to) this.#send(node.index, receiver, message, afterMs)
-      this.#awaitVerdict(message.reading)
     }
   }
 
@@ -170,18 +150,11 @@ export class Courier {
     return this.#shares ? new Handed<N>(this.networkId, message, this.#proven) : new Reading<N>(this.networkId, messageBytes(message), [message.kind])
   }
 
-  #awaitVerdict(reading: Unverified): void {
-    if (this.host.platform.prefetch === undefined) return
-    if (this.#unverified.length >= MAX_UNVERIFIED) this.#unverified = []
-    this.#unverified.push(reading)
-  }
-
   /** As `#send`, with somebody's hands on it. */
   #sendByHand(hands: Hands, from: number, to: number, message: SharedMessage, afterMs: number): void {
     const { now, nodes, scenario } = this.host
     const touched = hands.touch(from, to, message, now)
     const carried = touched.changed === null ? message : this.pool.of(message.topic, touched.changed)
-    if (touched.changed !== null) this.#awaitVerdict(carried.reading)
     const copies = touched.isDouble || this.network.doubles(touched.random) ? 2 : 1
     for (let copy = 0; copy < copies; copy++) {
       this.messages++
@@ -277,7 +250,6 @@ export class Courier {
     if (arriveAt !== LOST) {
       const asked = this.#readable<RequestName>(message)
       this.host.plan(arriveAt, { kind: 'request', ...place, asked })
-      this.#awaitVerdict(asked)
     }
     this.host.plan(this.host.now + REQUEST_TIMEOUT_MS, { kind: 'reply', from: responder, to: node.index, life: node.life, id, answer: null })
   }
@@ -302,7 +274,6 @@ export class Courier {
     if (said === null || arriveAt === LOST) return
     const answer = this.#readable<ReplyName>(said)
     this.host.plan(arriveAt, { kind: 'reply', from: to, to: from, life, id, answer })
-    this.#awaitVerdict(answer)
   }
 
   #replyOf(node: SimNode, effects: Effect[]): MessageOf<ReplyName> | null {

@@ -1,9 +1,13 @@
 /** Results of executed blocks, shared by all nodes of a simulation: the same bytes on the same parent are executed once. The checkers do not use it. */
 import { GenerationMap } from '../core/crypto/generationMap'
-import type { ExecutionCache } from '../core/chain/execute'
+import type { ExecutionCache, TransactionRules } from '../core/chain/execute'
+import { memo } from '../core/memo'
 import { ok } from '../core/result'
 import type { Result } from '../core/result'
-import type { WorldState } from '../core/state/worldState'
+import type { Transaction } from '../core/schema'
+import { isShared } from '../core/state/blockStart'
+import { applyTransaction, checkTransaction } from '../core/state/transactions'
+import type { StateEdit, WorldState } from '../core/state/worldState'
 
 /** Results of executions that all nodes share: some hundred heights with a hundred proposals each. */
 const MAX_MEMO_BLOCKS = 16_384
@@ -31,5 +35,20 @@ export class ExecutionMemo implements ExecutionCache {
 
   made(hash: string, state: WorldState): void {
     if (this.sameRules) this.set(hash, ok(state))
+  }
+}
+
+/** The rules of transactions, for nodes that ask of the very same transaction on the very same state whether it may wait in their mempools. */
+export function sharedChecks(): TransactionRules {
+  const verdictsOn = memo((_state: StateEdit) => new WeakMap<Transaction, ReturnType<typeof checkTransaction>>())
+  return {
+    apply: applyTransaction,
+    check(context, transaction) {
+      if (!isShared(context.state)) return checkTransaction(context, transaction)
+      const verdicts = verdictsOn(context.state)
+      let verdict = verdicts.get(transaction)
+      if (verdict === undefined) verdicts.set(transaction, (verdict = checkTransaction(context, transaction)))
+      return verdict
+    }
   }
 }

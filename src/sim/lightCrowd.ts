@@ -100,7 +100,7 @@ export class LightCrowd {
   #join(): void {
     const { genesis } = this.simulation
     const core = new LightCore({ genesis, signer: createSigner(this.#draw.bytes(32)), name: null })
-    const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, isMember: () => null, isAgent: () => false })
+    const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false })
     this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
     this.#give(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
   }

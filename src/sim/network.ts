@@ -20,7 +20,7 @@ export interface Weather {
 /** Nothing goes wrong by itself. */
 export const fairWeather: Weather = { lossMilli: 0, duplicateMilli: 0, delayMilli: 0, delayMs: 0, reorderMilli: 0, reorderMs: 0 }
 
-/** Least time that a message takes, ms: what is published now is never read now, which lets signatures be checked ahead. */
+/** Least time that a message takes, ms: what is published now is never read now. */
 const MIN_LATENCY_MS = 1
 
 /** `arrival` of a message that is lost. */

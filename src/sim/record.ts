@@ -17,7 +17,7 @@ import { TX_INVITE } from '../core/state/transactions'
 import type { Personality } from '../core/taste/personalities'
 import { messageBytes, MESSAGES } from '../core/wire'
 import type { Message, MessageName } from '../core/wire'
-import { Ingress, isRefusal, Reading } from '../node/peers/ingress'
+import { EVERYBODY, Ingress, isRefusal, Reading } from '../node/peers/ingress'
 import type { Effect, Input, Intent } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
 import type { NodeOptions } from '../node/nodeCore'
@@ -189,7 +189,7 @@ function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; na
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
   if (!(kind in MESSAGES)) throw new Error(`The recording holds a message of an unknown kind "${kind}".`)
-  const door = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, isMember: () => true, isAgent: () => true })
+  const door = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
   const { opened } = new Reading(core.networkId, bytes, [kind])
   const admitted = isRefusal(opened)
     ? opened

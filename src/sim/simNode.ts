@@ -1,6 +1,5 @@
 /** One simulated node: the real core and ingress, with what the simulation keeps about them. */
 import { nameAt } from '../agent/names'
-import { hexOf } from '../core/bytes'
 import type { ChainRules } from '../core/chain/execute'
 import { encode } from '../core/codec'
 import type { Signer } from '../core/crypto/ed25519'
@@ -9,6 +8,7 @@ import { Genesis } from '../core/schema'
 import { PERSONALITIES } from '../core/taste/personalities'
 import type { Personality } from '../core/taste/personalities'
 import { Ingress } from '../node/peers/ingress'
+import type { SeenIds } from '../node/peers/ingress'
 import type { RequestName } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
 import { StandingOrder } from '../node/rest/standingOrder'
@@ -17,6 +17,7 @@ import { liarOf } from './liars/createLiar'
 import type { Cabal, Liar } from './liars/liar'
 import type { Random } from './random'
 import type { LiarKind, Scenario } from './scenario'
+import type { SeenBook } from './seenBook'
 import { SimStore } from './storage'
 
 export interface SimNode {
@@ -50,6 +51,8 @@ export interface NodeFrame {
   /** Draws of the liars. */
   lies: Random
   cabal: Cabal
+  /** Left out: each node keeps its own. */
+  seen?: SeenBook
 }
 
 /** @param lie null for an honest node. @param now virtual time */
@@ -62,7 +65,7 @@ export function createNode(frame: NodeFrame, index: number, signer: Signer, cloc
     name: nameAt(index),
     signer,
     core,
-    ingress: ingressFor(core),
+    ingress: ingressFor(core, frame.seen?.open(index)),
     store,
     liar: lie === null ? null : makeLiar(frame, lie, index, signer, core),
     clock,
@@ -83,7 +86,7 @@ export const personalityAt = (index: number): Personality => PERSONALITIES[index
 export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
   node.online = true
   node.core = openCore(frame, node.index, node.signer, node.store, node.clock.at(now))
-  node.ingress = ingressFor(node.core)
+  node.ingress = ingressFor(node.core, frame.seen?.open(node.index))
   node.wakeAt = Infinity
   if (node.liar !== null) node.liar.core = node.core
 }
@@ -121,13 +124,16 @@ function openCore(
   return opened.value
 }
 
-function ingressFor(core: NodeCore): Ingress {
-  return new Ingress({
-    networkId: core.networkId,
-    finalHeight: () => core.tree.final.height,
-    isMember: (publicKey, height) => core.rounds.setAt(height)?.weights.has(hexOf(publicKey)) ?? null,
-    isAgent: publicKey => core.agent(publicKey) !== null
-  })
+function ingressFor(core: NodeCore, seen?: SeenIds): Ingress {
+  return new Ingress(
+    {
+      networkId: core.networkId,
+      finalHeight: () => core.tree.final.height,
+      setAt: height => core.rounds.setAt(height),
+      isAgent: publicKey => core.agent(publicKey) !== null
+    },
+    seen
+  )
 }
 
 function makeLiar({ scenario, lies, cabal }: NodeFrame, kind: LiarKind, index: number, signer: Signer, core: NodeCore): Liar {

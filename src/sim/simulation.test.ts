@@ -1,11 +1,8 @@
 /** What a run of the simulator is: its seed, whatever is looked at, shared or judged by promise. */
 import { describe, expect, it } from 'vitest'
-import { VerificationCache } from '../core/crypto/verificationCache'
-import { createPrefetch } from '../core/crypto/verifier'
 import { toHex } from '../core/bytes'
 import { LEAVING_RULES } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
-import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
 import type { LogLine } from './eventLog'
 import { FAULT_KINDS, planFaults } from './faultPlan'
 import type { FaultKind } from './faultPlan'
@@ -69,32 +66,6 @@ describe('the simulator', () => {
     apart.runUntil(SIM_EPOCH_MS + 40_000)
     // Values that are handed over, or bytes that each reader reads by itself.
     expect(apart.result()).toEqual(shared.result())
-  })
-
-  it('by promise (WebCrypto) it is the same history, and no signature has to be judged on the spot', async () => {
-    const plan = scenario({ seed: 6, virtualMs: 60_000, healAtMs: 40_000, liars: ['forge'] })
-    const expected = new Simulation(plan, platform)
-    expected.runUntil(SIM_EPOCH_MS + 60_000)
-    const cache = new VerificationCache()
-    let onTheSpot = 0
-    const late = {
-      verify: () => {
-        onTheSpot++
-        return false
-      }
-    }
-    const simulation = new Simulation(plan, {
-      ...platform,
-      fastVerify: late,
-      cache,
-      prefetch: createPrefetch({ cache, fast: await createWebCryptoFast(crypto.subtle) })
-    })
-    for (let at = 0; at <= 60_000; at += 777) await simulation.runUntilAsync(SIM_EPOCH_MS + at)
-    await simulation.runUntilAsync(SIM_EPOCH_MS + 60_000)
-    expect(simulation.result()).toEqual(expected.result())
-    expect(onTheSpot).toBe(0)
-    // Some are judged ahead that nobody asks for: every reader has refused the message by then.
-    expect(simulation.work.signaturesVerified).toBeGreaterThanOrEqual(expected.work.signaturesVerified)
   })
 
   it('fifty nodes share one cache of verdicts: each different signature is verified once for all of them', () => {

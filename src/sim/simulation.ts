@@ -7,6 +7,7 @@
 import { equalBytes, toHex } from '../core/bytes'
 import type { ChainRules } from '../core/chain/execute'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
+import type { ComputeThread } from '../core/crypto/computeThread'
 import { createSigner } from '../core/crypto/ed25519'
 import type { FastSign, SignatureCheck, Signer } from '../core/crypto/ed25519'
 import { VerificationCache } from '../core/crypto/verificationCache'
@@ -29,7 +30,7 @@ import type { CourierHost, Delivery, Hands, SentObserver } from './courier'
 import { EventLog, idsOf } from './eventLog'
 import type { LogLine } from './eventLog'
 import { EventQueue } from './eventQueue'
-import { ExecutionMemo } from './executionMemo'
+import { ExecutionMemo, sharedChecks } from './executionMemo'
 import { planFaults } from './faultPlan'
 import type { FaultPlan, Writes } from './faultPlan'
 import { Faults } from './faults'
@@ -40,6 +41,7 @@ import { SimNetwork } from './network'
 import { Random, streams } from './random'
 import { RoomWatch } from './roomWatch'
 import type { Scenario } from './scenario'
+import { SeenBook } from './seenBook'
 import { genesisOf, SIM_EPOCH_MS } from './simGenesis'
 import { socialIntent } from './socialLoad'
 import { personalIntent } from './society'
@@ -101,16 +103,15 @@ export interface SimPlatform {
   cache?: VerificationCache
   /** The random function of the network; a cheaper model of it serves long runs (modelVrf.ts). */
   vrf?: VrfScheme
-  /**
-   * Where a host verifies by promise only: puts the verdicts on these checks into `cache`. Used by `runUntilAsync`, which then has `fastVerify`'s speed without one.
-   * Must never reject.
-   */
-  prefetch?: (checks: readonly SignatureCheck[]) => Promise<void>
+  /** Begins a thread that verifies signatures beside a whole run (signatureAudit.ts); null: there is no second processor. */
+  openJudge?: () => ComputeThread | null
   /**
    * Signatures that are made here are taken to hold without being verified: nobody in a simulation doubts that the platform's signer signs. The history stays the same to the bit.
    * For long runs; those of liars who forge are verified all the same.
    */
   trustOwn?: boolean
+  /** Is told of each different signature that is trusted so. */
+  onTrusted?: (check: SignatureCheck) => void
   /** Whoever touches single messages: for a lab. */
   hands?: Hands
   /** False: each receiver decodes its own copy. For a test that sharing changes nothing but the time it takes. */
@@ -136,6 +137,10 @@ export interface SimWork {
   /** Signatures that were really verified. */
   signaturesVerified: number
 }
+
+/** Once safety is broken, or a disk holds less than it should, an assertion of the node itself may be the first to see it. */
+const thrownBy = (node: SimNode, doing: string, error: unknown): Violation =>
+  new Violation('throw', `node ${node.index}, ${doing}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
 
 export class Simulation {
   readonly nodes: SimNode[] = []
@@ -210,7 +215,9 @@ export class Simulation {
     const lies = new Map(plan.flatMap(fault => (fault.kind === 'liar' ? [[fault.node, fault.lie] as const] : [])))
     this.#frame = {
       scenario,
-      rules: { ...this.rules, executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes) },
+      rules: { ...this.rules, executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes), transactions: sharedChecks() },
+      // Of hundreds of visitors few are here at once.
+      seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenBook(nodes),
       lies: new Random(seed, streams.liars),
       cabal: {
         signers: signers.filter((signer, i) => lies.has(i) && signers.indexOf(signer) === i),
@@ -245,9 +252,11 @@ export class Simulation {
     return {
       ...signer,
       sign: message => {
-        const signature = signer.sign(message)
-        this.#cache.set(this.#cache.keyOf({ publicKey, message, signature }), true)
-        return signature
+        const check = { publicKey, message, signature: signer.sign(message) }
+        const key = this.#cache.keyOf(check)
+        if (!this.#cache.knows(key)) this.platform.onTrusted?.(check)
+        this.#cache.set(key, true)
+        return check.signature
       }
     }
   }
@@ -331,26 +340,6 @@ export class Simulation {
 
   /** @param time virtual, ms since 1970. @throws Violation */
   runUntil(time: number): void {
-    this.#drain(time)
-    this.now = Math.max(this.now, time)
-  }
-
-  /**
-   * The same history as `runUntil`, for a host that verifies by promise: time goes on in windows no longer than the fastest message, so that all signatures read
-   * in a window were sent before it and have been judged when it begins. Do not run two at once.
-   * @throws Violation
-   */
-  async runUntilAsync(time: number): Promise<void> {
-    const { prefetch } = this.platform
-    while (this.#queue.nextAt <= time) {
-      const checks = prefetch === undefined ? [] : this.#courier.takeUnverified()
-      if (checks.length > 0) await prefetch?.(checks)
-      this.#drain(Math.min(time, this.#queue.nextAt + this.network.leastLatencyMs - 1))
-    }
-    this.now = Math.max(this.now, time)
-  }
-
-  #drain(time: number): void {
     for (let at = this.#queue.nextAt; at <= time; at = this.#queue.nextAt) {
       const event = this.#queue.pop()!
       this.#atThisTime = at > this.now ? 0 : this.#atThisTime + 1
@@ -360,6 +349,7 @@ export class Simulation {
       this.events++
       this.#happen(event)
     }
+    this.now = Math.max(this.now, time)
   }
 
   #happen(event: SimEvent): void {
@@ -417,12 +407,23 @@ export class Simulation {
     this.#log.add(since, node.index, inputCodes[input.type], word)
     if (this.#log.sink !== null) this.#log.sink({ t: since, n: node.index, k: input.type, ...idsOf(input, word) })
     const effects = this.#handle(node, input)
-    if (this.#calm && input.type === 'tick') this.#check(() => demandNoTimer(node.index, node.core, effects, node.core.roomTime(node.clock.at(this.now))))
+    if (this.#calm && input.type === 'tick') this.#checkTimer(node, effects)
     for (const effect of effects) this.#perform(node, effect)
     if (node.liar?.lies === true) this.#lie(node, node.liar)
+    // Word of who is here, and a vote that leads to nothing but its verdict, add to nothing that is counted there.
+    const isIdle = input.type === 'gossip' && effects.length === 1 && (input.message.kind === 'presence' || input.message.kind === 'vote')
+    if (isIdle) return effects
     this.checkers.bounded(node.index, node.core)
-    if (this.isHonest(node)) this.#check(() => this.checkers.ranked(node.index, node.core))
+    if (this.isHonest(node) && !this.checkers.isRanked(node.index, node.core)) this.#checkRanks(node)
     return effects
+  }
+
+  #checkTimer({ index, core, clock }: SimNode, effects: Effect[]): void {
+    this.#check(() => demandNoTimer(index, core, effects, core.roomTime(clock.at(this.now))))
+  }
+
+  #checkRanks({ index, core }: SimNode): void {
+    this.#check(() => this.checkers.ranked(index, core))
   }
 
   /** What it says and wants by itself. */
@@ -433,15 +434,10 @@ export class Simulation {
   }
 
   #handle(node: SimNode, input: Input): Effect[] {
-    return this.#guard(node, input.type, () => node.core.handle(input, node.clock.at(this.now)))
-  }
-
-  /** Once safety is broken, or a disk holds less than it should, an assertion of the node itself may be the first to see it. */
-  #guard<T>(node: SimNode, doing: string, run: () => T): T {
     try {
-      return run()
+      return node.core.handle(input, node.clock.at(this.now))
     } catch (error) {
-      throw new Violation('throw', `node ${node.index}, ${doing}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
+      throw thrownBy(node, input.type, error)
     }
   }
 
@@ -739,7 +735,11 @@ export class Simulation {
   restart(index: number): void {
     const node = this.nodes[index]!
     if (node.online) return
-    this.#guard(node, 'start', () => reopen(this.#frame, node, this.now))
+    try {
+      reopen(this.#frame, node, this.now)
+    } catch (error) {
+      throw thrownBy(node, 'start', error)
+    }
     if (node.liar === null) {
       const rows = node.store.peek()?.votes ?? []
       this.checkers.restarted(index, node.core.tree.final.height, rows)

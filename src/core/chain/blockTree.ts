@@ -2,7 +2,7 @@
  * All blocks at and above the oldest kept final one. The tree owns each block's execution result; it is computed once, on demand, on top of
  * its parent's. Knows nothing of votes.
  */
-import { equalBytes, fromHex, hexOf, toHex } from '../bytes'
+import { equalBytes, fromHex, hexOf } from '../bytes'
 import { KEPT_FINAL_BLOCKS, MAX_PROPOSALS_OF_ONE, MAX_PROPOSALS_PER_HEIGHT, MAX_TWINS } from '../limits'
 import { assert, fail } from '../result'
 import type { Failure, Result } from '../result'
@@ -48,6 +48,7 @@ function isWorse(a: Standing, b: Standing): boolean {
 export class BlockTree {
   readonly #blocks = new Map<string, BlockEntry>()
   readonly #byHeight = new Map<number, BlockEntry[]>()
+  readonly #byMaker = new Map<number, Map<string, BlockEntry[]>>()
   /** The states of blocks that are or were here. */
   readonly states = new StateCache()
   #final: BlockEntry
@@ -75,6 +76,19 @@ export class BlockTree {
   /** In the order of arrival. The list grows with the next arrival and is replaced when a block leaves: copy it to keep it. */
   at(height: number): readonly BlockEntry[] {
     return this.#byHeight.get(height) ?? NOBODY
+  }
+
+  /** Those of one height and proposer, in the order of arrival. */
+  madeBy({ height, proposer }: Pick<Header, 'height' | 'proposer'>): readonly BlockEntry[] {
+    return this.#byMaker.get(height)?.get(hexOf(proposer)) ?? NOBODY
+  }
+
+  #setMadeBy({ height, proposer }: Header, entries: BlockEntry[]): void {
+    const makers = this.#byMaker.get(height) ?? new Map<string, BlockEntry[]>()
+    if (entries.length > 0) makers.set(hexOf(proposer), entries)
+    else makers.delete(hexOf(proposer))
+    if (makers.size > 0) this.#byMaker.set(height, makers)
+    else this.#byMaker.delete(height)
   }
 
   all(): IterableIterator<BlockEntry> {
@@ -114,7 +128,8 @@ export class BlockTree {
     if (header.height <= this.#final.height) return fail('below-final')
     if (parent === undefined) return fail('unknown-parent')
     if (parent.height + 1 !== header.height) return fail('bad-height')
-    if (!isWanted(header.height, hash)) {
+    const isFirst = this.madeBy(header).length === 0 && this.at(header.height).length < MAX_PROPOSALS_PER_HEIGHT
+    if (!isFirst && !isWanted(header.height, hash)) {
       const siblings = this.at(header.height)
       const beside = siblings.filter(other => other.parent === parent.hash)
       const isOwn = (other: BlockEntry): boolean => equalBytes(other.header.proposer, header.proposer)
@@ -186,6 +201,7 @@ export class BlockTree {
 
   #insert(entry: BlockEntry): void {
     this.#blocks.set(entry.hash, entry)
+    this.#setMadeBy(entry.header, this.madeBy(entry.header).concat(entry))
     const siblings = this.#byHeight.get(entry.height)
     if (siblings === undefined) this.#byHeight.set(entry.height, [entry])
     else siblings.push(entry)
@@ -196,6 +212,7 @@ export class BlockTree {
    * @returns null when a body is missing on the way or the block is invalid (then `entry.invalid` says why)
    */
   stateOf(entry: BlockEntry): WorldState | null {
+    if (entry.state !== null) return entry.state
     const path: BlockEntry[] = []
     for (let at: BlockEntry | undefined = entry; at !== undefined && at.state === null; at = this.#blocks.get(at.parent)) path.push(at)
     for (const step of path.reverse()) {
@@ -272,6 +289,7 @@ export class BlockTree {
     const dropped = [...this.#blocks.values()].filter(({ height, hash }) => height > this.#final.height && hash !== root.hash)
     this.#blocks.clear()
     this.#byHeight.clear()
+    this.#byMaker.clear()
     this.#final = root
     this.#insert(root)
     return dropped
@@ -283,11 +301,16 @@ export class BlockTree {
       if (at >= height) continue
       for (const { hash } of entries) this.#blocks.delete(hash)
       this.#byHeight.delete(at)
+      this.#byMaker.delete(at)
     }
   }
 
   #remove(entry: BlockEntry): void {
     this.#blocks.delete(entry.hash)
+    this.#setMadeBy(
+      entry.header,
+      this.madeBy(entry.header).filter(other => other !== entry)
+    )
     const siblings = this.at(entry.height).filter(other => other !== entry)
     if (siblings.length === 0) this.#byHeight.delete(entry.height)
     else this.#byHeight.set(entry.height, siblings)
@@ -305,10 +328,10 @@ export function rootEntry(
   transactions: Transaction[] = []
 ): BlockEntry {
   return {
-    hash: toHex(hashBytes),
+    hash: hexOf(hashBytes),
     hashBytes,
     header,
-    parent: toHex(header.parent),
+    parent: hexOf(header.parent),
     height: header.height,
     signature,
     transactions,

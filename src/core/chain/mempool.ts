@@ -50,6 +50,8 @@ export class Mempool {
   readonly #bySender = new Map<string, Map<number, string>>()
   #ordered: Waiting[] | null = null
   #capacity: number
+  /** Null: to be counted anew. */
+  #largestShare: number | null = null
   readonly #members: () => ReadonlySet<string>
 
   /** @param members public keys (hex) of those who have a seat; asked for only while the pool is full */
@@ -75,9 +77,7 @@ export class Mempool {
 
   /** Most transactions that wait of one sender. */
   get largestShare(): number {
-    let largest = 0
-    for (const { size } of this.#bySender.values()) if (size > largest) largest = size
-    return largest
+    return (this.#largestShare ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ size }) => size)))
   }
 
   get size(): number {
@@ -103,6 +103,7 @@ export class Mempool {
     this.#byId.set(id, entry)
     nonces.set(transaction.nonce, id)
     this.#bySender.set(sender, nonces)
+    if (this.#largestShare !== null) this.#largestShare = Math.max(this.#largestShare, nonces.size)
     this.#ordered = null
     return null
   }
@@ -114,6 +115,7 @@ export class Mempool {
     const nonces = this.#bySender.get(entry.sender)
     nonces?.delete(entry.transaction.nonce)
     if (nonces?.size === 0) this.#bySender.delete(entry.sender)
+    this.#largestShare = null
     this.#ordered = null
   }
 
@@ -140,7 +142,8 @@ export class Mempool {
   }
 
   of(sender: Uint8Array): Transaction[] {
-    return [...(this.#bySender.get(hexOf(sender))?.values() ?? [])].map(id => this.#byId.get(id)!.transaction)
+    const nonces = this.#bySender.get(hexOf(sender))
+    return nonces === undefined ? [] : [...nonces.values()].map(id => this.#byId.get(id)!.transaction)
   }
 
   /** Drops what can never be included any more. */

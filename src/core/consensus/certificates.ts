@@ -1,6 +1,7 @@
 /** R4, R9: what makes a certificate, checked against the validator set of its height and of no other. */
-import { compareBytes, toHex } from '../bytes'
+import { compareBytes, hexOf } from '../bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
+import { memo } from '../memo'
 import { fail } from '../result'
 import type { Failure } from '../result'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
@@ -24,14 +25,25 @@ export function certificateChecks(networkId: Uint8Array, certificate: Certificat
   return certificate.signatures.map(({ voter, signature }) => ({ publicKey: voter, message, signature }))
 }
 
+/** What it takes of a validator set to weigh a signer. */
+export interface Members {
+  weights: Pick<ValidatorSet['weights'], 'get'>
+}
+
+/** A certificate is weighed at the door and again by the rules, nearly always by the same set. */
+const weighed = new WeakMap<Certificate['signatures'], { weights: Members['weights']; weight: number }>()
+
 /** Weight of the signers that are members; a stranger's signature makes the whole certificate invalid. */
-export function certificateWeight(certificate: Certificate, set: ValidatorSet): number | null {
+export function certificateWeight({ signatures }: Certificate, { weights }: Members): number | null {
+  const known = weighed.get(signatures)
+  if (known?.weights === weights) return known.weight
   let weight = 0
-  for (const { voter } of certificate.signatures) {
-    const own = set.weights.get(toHex(voter))
+  for (const { voter } of signatures) {
+    const own = weights.get(hexOf(voter))
     if (own === undefined) return null
     weight += own
   }
+  weighed.set(signatures, { weights, weight })
   return weight
 }
 
@@ -42,11 +54,15 @@ export function checkCertificate(certificate: Certificate, set: ValidatorSet): F
   return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is no quorum`)
 }
 
-/** @param votes of members, by voter hex, a quorum of them */
-export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>): Certificate {
-  const signatures = [...votes.keys()].sort().map(key => {
-    const { voter, signature } = votes.get(key)!
-    return { voter, signature }
-  })
-  return { kind, height, hash, signatures }
+const membersInOrder = memo(({ weights }: ValidatorSet) => [...weights.keys()].sort())
+const entryOf = memo(({ voter, signature }: Vote) => ({ voter, signature }))
+
+/** @param votes of members, by voter hex, a quorum of them @param set theirs, which saves sorting them */
+export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>, set?: ValidatorSet): Certificate {
+  const signatures: Certificate['signatures'] = []
+  for (const voter of set === undefined ? [...votes.keys()].sort() : membersInOrder(set)) {
+    const vote = votes.get(voter)
+    if (vote !== undefined) signatures.push(entryOf(vote))
+  }
+  return signatures.length === votes.size ? { kind, height, hash, signatures } : makeCertificate(kind, height, hash, votes)
 }

@@ -91,7 +91,7 @@ export class KnownRounds {
    */
   noteBlock(entry: BlockEntry): void {
     this.dirty = true
-    const rival = this.tree.at(entry.height).find(other => isTwin(other, entry))
+    const rival = this.tree.madeBy(entry.header).find(other => isTwin(other, entry))
     if (rival !== undefined) this.actions.push({ do: 'evidence', first: rival, second: entry })
   }
 

@@ -2,7 +2,7 @@
  * Which blocks a node has to ask for: those that are certified, and those that it takes to vote.
  */
 import { toHex } from '../bytes'
-import type { BlockEntry, BlockTree } from '../chain/blockTree'
+import type { BlockTree } from '../chain/blockTree'
 import type { RoundRecord } from './roundRecord'
 
 /**
@@ -15,8 +15,7 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
   for (const record of records) {
     if (record.height <= tree.final.height) continue
     const wanted = [...record.notarisations.keys(), ...(record.finalisation === null ? [] : [toHex(record.finalisation.hash)])]
-    if (record.height <= round)
-      for (const entry of tree.at(record.height)) if (entry.transactions === null && isForVote(tree, record, entry)) wanted.push(entry.hash)
+    if (record.height <= round) wanted.push(...forVote(tree, record))
     for (const hash of wanted) if (tree.get(hash)?.transactions == null && !hashes.includes(hash)) hashes.push(hash)
   }
   return hashes
@@ -26,7 +25,18 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
  * In a compact family only the first in line shows its body unasked; the others' are wanted when
  * their time comes near.
  */
-function isForVote(tree: BlockTree, record: RoundRecord, { hash, header, parent }: BlockEntry): boolean {
-  const state = tree.get(parent)?.state ?? null
-  return header.rank === 0 || record.wanted.has(hash) || state === null || !tree.rules.familyOf(state).compact
+function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
+  const hashes: string[] = []
+  // Nearly all have the same parent.
+  let on = ''
+  let isCompact = false
+  for (const { hash, header, parent, transactions } of tree.at(height)) {
+    if (transactions !== null) continue
+    if (parent !== on) {
+      const state = tree.get((on = parent))?.state
+      isCompact = state != null && tree.rules.familyOf(state).compact
+    }
+    if (!isCompact || header.rank === 0 || (wanted.size > 0 && wanted.has(hash))) hashes.push(hash)
+  }
+  return hashes
 }

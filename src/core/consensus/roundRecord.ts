@@ -50,6 +50,9 @@ export class RoundRecord {
   readonly #finalised = new Map<string, number>()
   /** Voters whose contradiction has been told. */
   readonly #exposed = new Set<string>()
+  /** The block of the first vote, and whether any was for another: without that nobody contradicts itself. */
+  #firstHash: string | null = null
+  #isContested = false
 
   constructor(readonly height: number) {}
 
@@ -70,15 +73,16 @@ export class RoundRecord {
       // Per voter only: a bound on all hashes together would let liars crowd out the hash that the
       // others vote for.
       const bound = isKnown ? MAX_PROPOSALS_PER_HEIGHT : MAX_HASHES_PER_VOTER
-      if ([...votes.values()].filter(others => others.has(voter)).length >= bound) return 'too-many'
+      if (hashesOf(votes, voter) >= bound) return 'too-many'
       votes.set(hash, (forHash = new Map<string, Vote>()))
+      if ((this.#firstHash ??= hash) !== hash) this.#isContested = true
     }
     forHash.set(voter, vote)
     const weight = (weights.get(hash) ?? 0) + (set.weights.get(voter) ?? 0)
     weights.set(hash, weight)
     const known = vote.kind === VOTE_NOTARISE ? this.notarisations.has(hash) : this.finalisation !== null
     if (known || !isQuorum(weight, set.total)) return null
-    return makeCertificate(vote.kind, vote.height, vote.hash, forHash)
+    return makeCertificate(vote.kind, vote.height, vote.hash, forHash, set)
   }
 
   /** @returns false: there is one already */
@@ -103,7 +107,7 @@ export class RoundRecord {
    * @returns the two votes in the order in which evidence takes them
    */
   contradiction(vote: Vote): { first: Vote; second: Vote } | null {
-    if (this.finalise.size === 0) return null
+    if (!this.#isContested || this.finalise.size === 0) return null
     const voter = hexOf(vote.voter)
     if (this.#exposed.has(voter)) return null
     const first = voteOf(this.finalise, voter, null)
@@ -131,6 +135,8 @@ export class RoundRecord {
     return (kind === VOTE_NOTARISE ? this.#notarised : this.#finalised).get(hash) ?? 0
   }
 }
+
+const hashesOf = (votes: Votes, voter: string): number => [...votes.values()].filter(others => others.has(voter)).length
 
 /** A vote of this voter for another hash than `other`'s. */
 function voteOf(votes: Votes, voter: string, other: Vote | null): Vote | null {

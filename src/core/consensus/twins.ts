@@ -6,7 +6,6 @@ import { equalBytes, toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import type { RoundRecord } from './roundRecord'
 
-/** Asked for all pairs of a round: what tells most of them apart comes first. */
 export function isTwin(a: BlockEntry, b: BlockEntry): boolean {
   return a !== b && equalBytes(a.header.proposer, b.header.proposer) && a.parent === b.parent && a.hash !== b.hash
 }
@@ -40,6 +39,6 @@ export function disqualifyTwins(tree: BlockTree, record: RoundRecord): void {
   for (const hash of record.promised) {
     const voted = tree.get(hash)
     if (voted?.transactions == null) continue
-    if (tree.at(record.height).some(entry => isTwin(entry, voted) && entry.invalid === null && entry.transactions !== null)) disqualify(record, voted)
+    if (tree.madeBy(voted.header).some(entry => isTwin(entry, voted) && entry.invalid === null && entry.transactions !== null)) disqualify(record, voted)
   }
 }

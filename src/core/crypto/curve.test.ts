@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { MAX_KEY_TABLES, numberBytes, toNumber } from './curve'
 import { createSigner, holdsPlainly, sign } from './ed25519'
+import { openSign } from './openSign'
 
 describe('scalars and keys', () => {
   it('a number comes back from its bytes, little-endian', () => {
@@ -26,6 +27,7 @@ describe('scalars and keys', () => {
         const signer = createSigner(seed)
         for (const message of messages) {
           expect(signer.sign(message)).toEqual(librarySign(message, seed))
+          expect(openSign(seed)(message)).toEqual(signer.sign(message))
           expect(sign(message, seed)).toEqual(signer.sign(message))
         }
       }),

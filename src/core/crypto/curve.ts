@@ -1,6 +1,6 @@
 /** What signatures and the random function share of the curve: scalars, and the multiples of the base point and of keys. */
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, toHex } from '../bytes'
+import { toHex } from '../bytes'
 import { clearCofactor, decodePoint, encodePoint, Multiples, newPoint, POINT_BYTES, subtractPoint } from './points'
 
 /** L, the order of the base point (RFC 8032 §5.1). */
@@ -19,8 +19,12 @@ const stagedWords = new DataView(staged.buffer)
 /** A little-endian number of up to 64 bytes. */
 export function toNumber(bytes: Uint8Array): bigint {
   staged.fill(0).set(bytes)
+  return stagedNumber(bytes.length)
+}
+
+function stagedNumber(length: number): bigint {
   let number = 0n
-  for (let at = (bytes.length - 1) & ~7; at >= 0; at -= 8) number = (number << 64n) | stagedWords.getBigUint64(at, true)
+  for (let at = (length - 1) & ~7; at >= 0; at -= 8) number = (number << 64n) | stagedWords.getBigUint64(at, true)
   return number
 }
 
@@ -30,7 +34,16 @@ export function numberBytes(number: bigint): Uint8Array {
   return staged.slice(0, POINT_BYTES)
 }
 
-export const hashToScalar = (...parts: Uint8Array[]): bigint => toNumber(sha512(concat(...parts))) % GROUP_ORDER
+/** One hasher begins anew as a copy of the other: a new one costs more than a short input. */
+const [unused, hasher] = [sha512.create(), sha512.create()]
+
+/** SHA-512 of the parts in a row, modulo L. */
+export function hashToScalar(...parts: Uint8Array[]): bigint {
+  unused._cloneInto(hasher)
+  for (const part of parts) hasher.update(part)
+  hasher.digestInto(staged)
+  return stagedNumber(staged.length) % GROUP_ORDER
+}
 
 const [left, right] = [newPoint(), newPoint()]
 // y = 4/5.

@@ -69,12 +69,12 @@ export function publicKeyOf(secret: Uint8Array): Uint8Array {
   return expandSecret(secret).publicKey
 }
 
-/** RFC 8032 §5.1.6 for one seed, whose key is prepared once. */
-function signerOf(secret: Uint8Array): (message: Uint8Array) => Uint8Array {
+/** RFC 8032 §5.1.6 for one seed, whose key is prepared once. @param commit the encoded multiple of the base point */
+export function signerOf(secret: Uint8Array, commit = (nonce: bigint) => secretMultiple(BASE, nonce)): (message: Uint8Array) => Uint8Array {
   const { scalar, prefix, publicKey } = expandSecret(secret)
   return message => {
     const nonce = hashToScalar(prefix, message)
-    const r = secretMultiple(BASE, nonce)
+    const r = commit(nonce)
     const challenge = hashToScalar(r, publicKey, message)
     return concat(r, numberBytes((nonce + challenge * scalar) % GROUP_ORDER))
   }

@@ -4,8 +4,8 @@ import { instantiate } from '../wasm/instance'
 import { ELEMENT, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 
-/** Pages of 64 KiB: the tables of all keys that curve.ts keeps. A page that is never written takes no memory. */
-const MEMORY_PAGES = 96
+/** Pages of 64 KiB: the tables of all keys that curve.ts keeps, and of the base point. A page that is never written takes no memory. */
+const MEMORY_PAGES = 112
 
 const running = instantiate<FieldFunctions>(fieldCode(MEMORY_PAGES))
 export const { multiply, square, add, subtract, pickOfRow, pickOfTwo } = running

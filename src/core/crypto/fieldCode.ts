@@ -12,8 +12,8 @@ export const LIMBS = 10
 export const ELEMENT = 4 * LIMBS
 /** Bytes of a point: four elements. */
 export const POINT = 4 * ELEMENT
-/** Points in a row of a table: 0·P to 8·P. */
-export const ROW_POINTS = 9
+/** Points in a row of a table for secrets: 0·P to 8·P. */
+const ROW_POINTS = 9
 
 export const widthOf = (limb: number): number => 26 - (limb & 1)
 

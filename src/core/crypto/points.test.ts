@@ -22,8 +22,14 @@ it('takes the encodings that the library takes, as the same points', () => {
     expect(decodePoint(p, bytes) ? [encodePoint(p), clearCofactor(p), encodePoint(p)] : null).toEqual(byLibrary(bytes))
 })
 
-it.each([1, 4, 16, 32])('a table of %i rows multiplies as the textbook does, also points with a part of small order', rows => {
-  const table = new Multiples(rows)
+it.each([
+  [1, 4],
+  [4, 4],
+  [16, 4],
+  [32, 4],
+  [16, 8]
+])('a table of %i rows and digits of %i bits multiplies as the textbook does, also points with a part of small order', (rows, width) => {
+  const table = new Multiples(rows, width)
   const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
   const scalars = [0n, 1n, L - 1n, ...carries, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })]
   scalars.forEach((scalar, i) => {
@@ -32,6 +38,6 @@ it.each([1, 4, 16, 32])('a table of %i rows multiplies as the textbook does, als
     table.fill(p)
     const bytes = toLittleEndian(scalar).subarray(0, scalar < 2n ** 128n ? 16 : 32)
     const expected = encode(multiply(point, scalar))
-    for (const isSecret of [false, true]) expect(encodePoint(table.times(out, bytes, isSecret))).toEqual(expected)
+    for (const isSecret of width === 4 ? [false, true] : [false]) expect(encodePoint(table.times(out, bytes, isSecret))).toEqual(expected)
   })
 })

@@ -22,12 +22,12 @@ import {
   unpack,
   ZERO
 } from './field'
-import { ELEMENT, POINT, ROW_POINTS } from './fieldCode'
+import { ELEMENT, POINT } from './fieldCode'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
 export const POINT_BYTES = 32
-/** Digits of a scalar to the base 16. */
-const DIGITS = 2 * POINT_BYTES
+/** Bits of a scalar. */
+const BITS = 8 * POINT_BYTES
 
 /** Where the coordinates lie behind X. */
 const [Y, Z, T] = [ELEMENT, 2 * ELEMENT, 3 * ELEMENT]
@@ -145,14 +145,14 @@ export function encodePoint(p: number): Uint8Array {
   return encoding(a, b)
 }
 
-const digits = new Int8Array(DIGITS)
+const digits = new Int8Array(BITS / 4)
 
-/** The digits −8…7 of a little-endian number below 2²⁵⁴, lowest first. */
-function readDigits(scalar: Uint8Array): void {
-  for (let i = 0, carry = 0; i < DIGITS; i++) {
-    const digit = (((scalar[i >> 1] ?? 0) >> (4 * (i & 1))) & 15) + carry
-    carry = (digit + 8) >> 4
-    digits[i] = digit - (carry << 4)
+/** The signed digits of a little-endian number below 2²⁵⁴, lowest first: −8…7 for four bits each. */
+function readDigits(scalar: Uint8Array, width: number): void {
+  for (let i = 0, bit = 0, carry = 0; bit < BITS; i++, bit += width) {
+    const digit = (((scalar[bit >> 3] ?? 0) >> (bit & 7)) & ((1 << width) - 1)) + carry
+    carry = (digit + (1 << (width - 1))) >> width
+    digits[i] = digit - (carry << width)
   }
 }
 
@@ -160,11 +160,16 @@ function readDigits(scalar: Uint8Array): void {
 export class Multiples {
   readonly #table: number
   readonly #stretch: number
+  readonly #rowPoints: number
 
-  /** @param rows a power of two up to 64 */
-  constructor(readonly rows: number) {
-    this.#table = reserve(rows * ROW_POINTS * POINT)
-    this.#stretch = DIGITS / rows
+  /** @param rows a power of two up to 32 @param width bits of a digit; eight take half the time, and are for public scalars only */
+  constructor(
+    readonly rows: number,
+    readonly width: 4 | 8 = 4
+  ) {
+    this.#rowPoints = (1 << (width - 1)) + 1
+    this.#table = reserve(rows * this.#rowPoints * POINT)
+    this.#stretch = BITS / width / rows
   }
 
   /** From now on of this point, which stays as it is. */
@@ -172,14 +177,14 @@ export class Multiples {
     makeAddend(addend, p)
     for (let row = 0; row < this.rows; row++) {
       if (row > 0) {
-        // The row before has ended at eight times its point.
-        double(walker, 4 * this.#stretch - 3)
+        // The row before has ended at half of the next digit's unit.
+        double(walker, this.width * (this.#stretch - 1) + 1)
         makeAddend(addend, walker)
       }
       setNeutral(walker)
-      for (let i = 0; i < ROW_POINTS; i++) {
+      for (let i = 0; i < this.#rowPoints; i++) {
         if (i > 0) addAddend(walker, addend)
-        makeAddend(this.#table + (row * ROW_POINTS + i) * POINT, walker)
+        makeAddend(this.#table + (row * this.#rowPoints + i) * POINT, walker)
       }
     }
     return this
@@ -191,16 +196,16 @@ export class Multiples {
    * @returns `out`
    */
   times(out: number, scalar: Uint8Array, isSecret: boolean): number {
-    readDigits(scalar)
+    readDigits(scalar, this.width)
     setNeutral(out)
     for (let place = Math.min(this.#stretch - 1, 2 * scalar.length); place >= 0; place--) {
       for (let row = 0; row < this.rows; row++) {
-        const first = this.#table + row * ROW_POINTS * POINT
+        const first = this.#table + row * this.#rowPoints * POINT
         const digit = digits[row * this.#stretch + place]!
         if (isSecret) addAddend(out, pickUnseen(first, digit))
         else if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT : negateAddend(opposite, first - digit * POINT))
       }
-      if (place > 0) double(out, 4)
+      if (place > 0) double(out, this.width)
     }
     return out
   }

@@ -76,12 +76,15 @@ export class VerificationCache {
   }
 }
 
+const staged = new Uint8Array(HASH_BYTES)
+const u = new Uint16Array(staged.buffer) as unknown as Sixteen
+
 /**
  * Sixteen UTF-16 units: a Map compares and hashes short strings faster than hex ones. It never leaves this process, so byte order is no matter.
  * Spelled out, because spreading a typed array into a call costs three times as much, and this runs for each signature.
  */
 function textOf(digest: Uint8Array): string {
-  const u = new Uint16Array(digest.buffer, digest.byteOffset, HASH_BYTES / 2) as unknown as Sixteen
+  staged.set(digest)
   return String.fromCharCode(u[0], u[1], u[2], u[3], u[4], u[5], u[6], u[7], u[8], u[9], u[10], u[11], u[12], u[13], u[14], u[15])
 }
 

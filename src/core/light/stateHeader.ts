@@ -5,13 +5,14 @@
  * certified height. Anybody can invent all of that, keys included. So: does it link to what is trusted already? It does if the certified height's set is among the trusted
  * state's own sets, or if its signers hold at least a third of one of them: then an honest member of a real set has signed, and honest members sign nothing but the real chain.
  */
-import { equalBytes, toHex } from '../bytes'
+import { equalBytes, hexOf } from '../bytes'
 import { decode } from '../codec'
 import { certificateChecks, checkCertificate, inspectCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
 import type { SignatureCheck } from '../crypto/ed25519'
 import type { SyncVerifier } from '../crypto/verifier'
 import { genesisState, isNobody } from '../genesis'
+import { memo } from '../memo'
 import { branchOf, placeOf, rootOfBranch } from '../proof/branch'
 import type { Path } from '../proof/branch'
 import { assert, fail, ok } from '../result'
@@ -88,10 +89,20 @@ const SETS_GINDEX = (() => {
 })()
 
 /** Genesis needs no certificate: its hash is the network's name. */
-export function genesisTrust(genesis: Genesis): TrustedState {
+export const genesisTrust = memo((genesis: Genesis): TrustedState => {
   const state = genesisState(genesis, new StateIndex())
   return { height: 0, hash: networkIdOf(genesis), stateRoot: state.root, timestamp: genesis.time, sets: state.sets }
-}
+})
+
+const setsUnder = memo(({ view: { node } }: WorldState) => ({
+  validators: packSets(ValidatorSets.tree_toValue(getNode(node, SETS_GINDEX))),
+  branch: branchOf(node, SETS_GINDEX)
+}))
+
+const setsIn = memo((packed: StateHeader['validators']) => {
+  const sets = unpackSets(packed)
+  return sets && { root: ValidatorSets.hashTreeRoot(sets), sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries)) }
+})
 
 /**
  * @param state of `header`
@@ -105,14 +116,11 @@ export function makeStateHeader(
   descendants: readonly Header[] = [],
   anchor: Transaction | null = null
 ): StateHeader {
-  const { node } = state.view
-  const sets = ValidatorSets.tree_toValue(getNode(node, SETS_GINDEX))
   return {
     header,
     descendants: [...descendants],
     certificate,
-    validators: packSets(sets),
-    branch: branchOf(node, SETS_GINDEX),
+    ...setsUnder(state),
     anchor: anchor === null ? [] : [anchor]
   }
 }
@@ -133,16 +141,16 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     return fail('certificate-block', 'the certificate is for another block')
   const order = inspectCertificate(certificate)
   if (order !== null) return order
-  const sets = unpackSets(header.validators)
+  const sets = setsIn(header.validators)
   if (sets === null) return fail('bad-sets', 'the validator sets are not packed as they have to be')
-  const root = rootOfBranch(ValidatorSets.hashTreeRoot(sets), SETS_GINDEX, header.branch)
+  const root = rootOfBranch(sets.root, SETS_GINDEX, header.branch)
   if (root === null || !equalBytes(root, header.header.stateRoot)) return fail('bad-branch', 'the validator sets are not under the state root')
   const state: TrustedState = {
     height: header.header.height,
     hash: blockHash(network.networkId, header.header),
     stateRoot: header.header.stateRoot,
     timestamp: header.header.timestamp,
-    sets: sets.sets.map((entries, i) => validatorSet(sets.epoch + i, entries))
+    sets: sets.sets
   }
   const signedBy = setOf(state, epochOf(last.height, network.epochLength))
   if (signedBy === null) return fail('unknown-set', 'the state does not name the set of the certified height')
@@ -154,7 +162,7 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     header,
     state,
     signedBy,
-    signers: certificate.signatures.map(({ voter }) => toHex(voter)),
+    signers: certificate.signatures.map(({ voter }) => hexOf(voter)),
     anchor: anchor.value?.anchor ?? null,
     checks: [...certificateChecks(network.networkId, certificate), ...(anchor.value?.checks ?? [])]
   })
@@ -177,10 +185,12 @@ function setOf({ sets }: Pick<TrustedState, 'sets'>, epoch: number): ValidatorSe
   return sets.find(set => set.epoch === epoch) ?? null
 }
 
+const comparedWith = memo((a: ValidatorSet) =>
+  memo((b: ValidatorSet) => a.weights.size === b.weights.size && [...a.weights].every(([key, weight]) => b.weights.get(key) === weight))
+)
+
 /** Are these the same members with the same weights? */
-export function equalSets(a: ValidatorSet, b: ValidatorSet): boolean {
-  return a.weights.size === b.weights.size && [...a.weights].every(([key, weight]) => b.weights.get(key) === weight)
-}
+export const equalSets = (a: ValidatorSet, b: ValidatorSet): boolean => comparedWith(a)(b)
 
 /** Weight of those of `signers` that belong to `set`. */
 export function weightIn(set: ValidatorSet, signers: readonly string[]): number {

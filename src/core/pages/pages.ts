@@ -4,6 +4,7 @@
  *
  * The page is taken as it leaves the table. scrypt would hash it once more, and whoever kept that short hash instead of the page could make the rest from it.
  */
+import { concat } from '../bytes'
 import { GenerationMap } from '../crypto/generationMap'
 import { PAGE_LEAVES } from '../space'
 import { leavesFrom } from './leaves'
@@ -15,8 +16,10 @@ import type { Romix } from './romix'
  * on every block.
  */
 export const PAGE_COST = 512
-/** Pages that were checked or made one by one, 4 MiB: a block is looked at several times, small plots answer again and again, and a hundred agents show up to forty pages each. */
+/** Pages that were checked, and those of small plots, 4 MiB: a block is looked at several times, small plots answer again and again, and a hundred agents show up to forty pages each. */
 const KEPT_PAGES = 16_384
+/** Pages of a plot that count as small: those of a full room fit together. */
+const SMALL_PAGES = 128
 
 let alone: Romix | undefined
 let together: Romix | undefined
@@ -31,10 +34,11 @@ function besidesOthers(): Romix {
 }
 
 const kept = new GenerationMap<string, Uint8Array>(KEPT_PAGES)
+const nameOf = (owner: Uint8Array, seed: Uint8Array): string => String.fromCharCode(...owner, ...seed)
 
 /** One page. It is shared: never write to it. */
 export function plotPage(owner: Uint8Array, seed: Uint8Array, page: number): Uint8Array {
-  const name = `${String.fromCharCode(...owner, ...seed)}${page}`
+  const name = `${nameOf(owner, seed)}${page}`
   let known = kept.get(name)
   if (known === undefined) {
     known = leavesFrom(owner, seed, page * PAGE_LEAVES, PAGE_LEAVES)
@@ -48,5 +52,16 @@ export function plotPage(owner: Uint8Array, seed: Uint8Array, page: number): Uin
 export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Uint8Array {
   const pages = leavesFrom(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES)
   ;(together ??= besidesOthers())(pages, PAGE_COST)
+  return pages
+}
+
+/** All pages of a plot. A small one is made for its root, for its proofs, and page by page for its own shares: it is stirred once. */
+export function wholePlot(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
+  const names = Array.from({ length: count <= SMALL_PAGES ? count : 0 }, (_, page) => `${nameOf(owner, seed)}${page}`)
+  const known = names.flatMap(name => kept.get(name) ?? [])
+  if (known.length === count) return concat(...known)
+  const pages = plotPages(owner, seed, 0, count)
+  const bytes = pages.length / count
+  names.forEach((name, page) => kept.set(name, pages.slice(page * bytes, (page + 1) * bytes)))
   return pages
 }

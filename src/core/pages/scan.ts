@@ -42,7 +42,8 @@ const inPairs: FirstWords = (challenge, leaves) => {
   return Uint32Array.from({ length: count }, (_, i) => wordAt(scores, i * HASH_BYTES))
 }
 
-const wordAt = (bytes: Uint8Array, place: number): number => new DataView(bytes.buffer, bytes.byteOffset).getUint32(place)
+const wordAt = (bytes: Uint8Array, place: number): number =>
+  ((bytes[place]! << 24) | (bytes[place + 1]! << 16) | (bytes[place + 2]! << 8) | bytes[place + 3]!) >>> 0
 
 const scoreAt = (challenge: Uint8Array, leaves: Uint8Array, index: number): Uint8Array =>
   sha256(concat(challenge, leaves.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES)))

@@ -21,12 +21,17 @@ export function beginBlock(parent: WorldState, parentHash: Uint8Array): StateEdi
 
 /** Of a state that is the newest one for a while, for each transaction that comes in. */
 const begun = new WeakMap<WorldState, { hash: Uint8Array; edit: StateEdit }>()
+const shared = new WeakSet<StateEdit>()
+
+/** Whether it has come from `begunOn`, and so stays as it is. */
+export const isShared = (edit: StateEdit): boolean => shared.has(edit)
 
 /** What a transaction of the next block meets on top of this one: the block's own hash is on record, and what falls due has happened. Nobody writes to it. */
 export function begunOn(parent: WorldState, parentHash: Uint8Array): StateEdit {
   const known = begun.get(parent)
   if (known !== undefined && equalBytes(known.hash, parentHash)) return known.edit
   const edit = beginBlock(parent, parentHash)
+  shared.add(edit)
   begun.set(parent, { hash: parentHash, edit })
   return edit
 }

@@ -2,12 +2,12 @@
  * The world after one block: an immutable Merkle tree. `edit` gives a mutable overlay that shares all untouched nodes, so snapshot, fork and
  * rollback are a pointer to an older root. Where in the tree something stands is known here and in the files beside this one, nowhere else.
  */
-import { equalBytes, hexOf, toHex } from '../bytes'
+import { equalBytes, hexOf } from '../bytes'
 import { RECENT_HASHES } from '../limits'
 import { assert } from '../result'
-import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorSetList } from '../schema'
+import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorList, ValidatorSetList } from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
-import type { CompositeViewDU } from '../ssz'
+import type { CompositeViewDU, MerkleNode } from '../ssz'
 import { KeyIndex, linkAt, placeOf } from './orderedList'
 import type { OrderedList } from './orderedList'
 import { PlotIndex } from './plots'
@@ -36,7 +36,7 @@ export interface ValidatorSet {
 }
 
 export function validatorSet(epoch: number, entries: readonly ValidatorEntry[]): ValidatorSet {
-  const weights = new Map(entries.map(entry => [toHex(entry.publicKey), entry.weight]))
+  const weights = new Map(entries.map(entry => [hexOf(entry.publicKey), entry.weight]))
   return { epoch, weights, total: entries.reduce((sum, entry) => sum + entry.weight, 0) }
 }
 
@@ -401,7 +401,8 @@ export class StateEdit extends StateReader {
   decideSets(epoch: number, sets: readonly (readonly ValidatorEntry[])[]): void {
     const { validators } = this.view.blocks
     validators.epoch = epoch
-    validators.sets = ValidatorSetList.toViewDU(sets.map(set => [...set]))
+    validators.sets = ValidatorSetList.defaultViewDU()
+    for (const set of sets) validators.sets.push(ValidatorList.getViewDU(treeOfSet(set)))
   }
 
   /** Every agent as it is now. */
@@ -466,6 +467,15 @@ export class StateEdit extends StateReader {
     this.view.commit()
     return new WorldState(this.view, this.index)
   }
+}
+
+let lastSet: { entries: readonly ValidatorEntry[]; tree: MerkleNode } | undefined
+
+/** Most epochs have the set of the one before: its tree is hashed already. */
+function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
+  const isSame = ({ publicKey, weight }: ValidatorEntry, i: number): boolean => weight === entries[i]!.weight && equalBytes(publicKey, entries[i]!.publicKey)
+  if (lastSet?.entries.length !== entries.length || !lastSet.entries.every(isSame)) lastSet = { entries, tree: ValidatorList.toViewDU([...entries]).node }
+  return lastSet.tree
 }
 
 /** Plots change seldom: states that share the list's tree share the values read from it. */

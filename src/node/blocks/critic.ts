@@ -55,10 +55,11 @@ export class Critic {
   /** Slots by which the vote for this block is delayed; null where the family in force gives personalities no say. */
   slotsFor(header: Header): number | null {
     const { tree } = this.view
+    const personality = this.view.personality()
+    if (personality === null) return null
     const entry = tree.at(header.height).find(other => other.header === header)
     const parent = entry === undefined ? undefined : tree.get(entry.parent)
-    const personality = this.view.personality()
-    if (personality === null || entry === undefined || parent?.state == null) return null
+    if (entry === undefined || parent?.state == null) return null
     const most = tree.rules.familyOf(parent.state).tasteSlots
     if (most === 0) return null
     // What is invalid, or cannot be told yet, is no matter of taste.

@@ -17,6 +17,8 @@ import { toldSocial } from '../social/sentences'
 export class Finality {
   /** Hashes of unfinalised blocks that the disk has. */
   readonly #stored = new Set<string>()
+  /** The notarisation that went to the disk last: it goes there again with its final block. */
+  #kept: { proof: Certificate; bytes: Uint8Array } | null = null
 
   constructor(
     readonly desk: Desk,
@@ -43,8 +45,13 @@ export class Finality {
   keepProof({ height, hash }: BlockEntry): void {
     const proof = this.desk.rounds.peek(height)?.notarisations.get(hash)
     if (proof === undefined) return
-    const certificates = [{ kind: 'notarise' as const, height, hash, bytes: encode(Certificate, proof) }]
+    this.#kept = { proof, bytes: this.#bytesOf(proof) }
+    const certificates = [{ kind: 'notarise' as const, height, hash, bytes: this.#kept.bytes }]
     this.desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, certificates } })
+  }
+
+  #bytesOf(proof: Certificate): Uint8Array {
+    return this.#kept?.proof === proof ? this.#kept.bytes : encode(Certificate, proof)
   }
 
   /** Nothing of what was unfinalised has a future any more. @returns hashes of those blocks that the disk has */
@@ -93,7 +100,7 @@ export class Finality {
         kind: proof.kind === VOTE_FINALISE ? ('finalise' as const) : ('notarise' as const),
         height: proof.height,
         hash: toHex(proof.hash),
-        bytes: encode(Certificate, proof)
+        bytes: this.#bytesOf(proof)
       })),
       final: { height, hash, ...this.anchors.kept() },
       removeBlocks: stale.filter(entry => this.#stored.has(entry.hash)).map(entry => entry.hash)

@@ -19,6 +19,8 @@ export interface Tally {
   reasons: ReadonlyMap<number, number>
 }
 
+const NONE: readonly Opinion[] = []
+
 export class OpinionBook {
   /** By height, block hash and agent (hex). */
   readonly #heights = new Map<number, Map<string, Map<string, Opinion>>>()
@@ -42,7 +44,8 @@ export class OpinionBook {
 
   /** In the order in which they came. */
   of(height: number, hash: string): readonly Opinion[] {
-    return [...(this.#heights.get(height)?.get(hash)?.values() ?? [])]
+    const judges = this.#heights.get(height)?.get(hash)
+    return judges === undefined ? NONE : [...judges.values()]
   }
 
   /** The opinion of one agent (hex) on one block, if it has been heard. */

@@ -37,7 +37,9 @@ export function restoreTree(rules: ChainRules, stored: Stored | null): BlockTree
 function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block[], index: StateIndex): BlockEntry {
   const snapshot = stored?.snapshot
   if (snapshot == null) {
-    const state = genesisState(rules.genesis, index)
+    const known = rules.executions?.get(toHex(rules.networkId))
+    const state = known?.ok === true ? known.value : genesisState(rules.genesis, index)
+    rules.executions?.made(toHex(rules.networkId), state)
     return rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state)
   }
   const block = blocks.find(candidate => toHex(blockHash(rules.networkId, candidate.header)) === snapshot.hash)

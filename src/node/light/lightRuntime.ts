@@ -96,7 +96,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     super(options, {
       handle: (input, now) => core.handle(input, now),
       publicKey: core.publicKey,
-      context: { networkId: core.network.networkId, finalHeight: () => core.head.height, isMember: () => null, isAgent: () => false },
+      context: { networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false },
       events: new EventBook(),
       log,
       keepsAll: false,

@@ -6,7 +6,7 @@ import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import { INLINE_BODY_BYTES, KEPT_FINAL_BLOCKS, MAX_BLOCK_BYTES, MAX_ROUND_ANNOUNCES, MAX_ROUND_CERTIFICATES, MAX_ROUND_VOTES } from '../../core/limits'
 import { assert } from '../../core/result'
 import { Block, TransactionList } from '../../core/schema'
-import type { Announce, Certificate, RoundsReply, Vote } from '../../core/schema'
+import type { Announce, Certificate, Header, RoundsReply, Vote } from '../../core/schema'
 import type { StoredBlock } from '../ports'
 import { subjectsOf } from '../disk/subjects'
 
@@ -118,7 +118,14 @@ export function chunks(roots: readonly Uint8Array[], chunkOf: (root: string) => 
   })
 }
 
+/** By header, which names its body: nodes of one process that hold the very same block share its row. */
+const rows = new WeakMap<Header, { signature: Uint8Array; row: StoredBlock }>()
+
 export function storedBlock(entry: BlockEntry): StoredBlock {
   const block = wholeBlock(entry)
-  return { hash: entry.hash, height: entry.height, bytes: encode(Block, block), subjects: subjectsOf(block) }
+  const known = rows.get(block.header)
+  if (known?.signature === block.signature) return known.row
+  const row = { hash: entry.hash, height: entry.height, bytes: encode(Block, block), subjects: subjectsOf(block) }
+  rows.set(block.header, { signature: block.signature, row })
+  return row
 }

@@ -49,9 +49,9 @@ export class CatchUp {
 
   fetchBodies(now: number): void {
     const { desk } = this
-    const wanted = new Set(desk.rounds.missingBodies())
-    for (const hash of this.anchors.missing()) wanted.add(hash)
-    for (const hash of this.intake.missingParents()) wanted.add(hash)
+    const missing = [...desk.rounds.missingBodies(), ...this.anchors.missing(), ...this.intake.missingParents()]
+    if (missing.length + this.#sought.size === 0) return
+    const wanted = new Set(missing)
     for (const hash of this.#sought.keys()) if (!wanted.has(hash)) this.#sought.delete(hash)
     if (wanted.size === 0) return
     const asked = new Set([...desk.underWay()].flatMap(pending => pending.hashes))
@@ -90,6 +90,7 @@ export class CatchUp {
 
   /** Takes the range that is next, if it has come already. */
   takeEarly(now: number): void {
+    if (this.#early.size === 0) return
     const next = this.desk.tree.final.height + 1
     const early = this.#early.get(next)
     this.#early.delete(next)
@@ -108,7 +109,7 @@ export class CatchUp {
       this.contact.askAgain()
     }
     if (best === null || behind <= 1) {
-      this.#early.clear()
+      if (this.#early.size > 0) this.#early.clear()
       return false
     }
     if (behind > 2 && this.#target === 0) desk.event({ kind: 'syncing', height: final.height, target: best.finalHeight })

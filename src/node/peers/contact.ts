@@ -76,6 +76,10 @@ export class Contact {
 
   /** Lets the rounds begin once this node knows where the others are. */
   hearFirst(now: number): void {
+    if (this.#seekingSince !== null || this.#cameAt !== null) this.#listen(now)
+  }
+
+  #listen(now: number): void {
     const { peers, rounds, tree } = this.desk
     const { slotMs } = tree.final.state!.config
     if (this.#seekingSince !== null) {
@@ -86,7 +90,7 @@ export class Contact {
     }
     if (this.#cameAt === null) return
     const behind = peers.furthest(tree.final.height) > 1
-    const until = behind ? this.#cameAt + LISTENING_SLOTS * slotMs : peers.strangers().length > 0 ? this.#cameAt + GREETING_SLOTS * slotMs : now
+    const until = behind ? this.#cameAt + LISTENING_SLOTS * slotMs : peers.hasStrangers ? this.#cameAt + GREETING_SLOTS * slotMs : now
     rounds.listenUntil(until)
     if (until <= now) this.#cameAt = null
   }
@@ -111,12 +115,11 @@ export class Contact {
    * the other. @returns when to call again, this node's clock
    */
   greetStrangers(now: number): number {
-    const strangers = this.desk.peers.strangers()
-    if (strangers.length === 0) return Infinity
+    if (!this.desk.peers.hasStrangers) return Infinity
     if (this.#greetAt > now) return this.#greetAt
     const longest = ASK_EVERY_SLOTS * this.desk.tree.final.state!.config.slotMs
     // The first hello has just gone out.
-    if (this.#greetWait > 0) for (const peer of strangers.slice(0, ASK_PEERS)) this.desk.ask(peer, 'helloRequest', this.hello())
+    if (this.#greetWait > 0) for (const peer of this.desk.peers.strangers().slice(0, ASK_PEERS)) this.desk.ask(peer, 'helloRequest', this.hello())
     this.#greetWait = Math.min(longest, Math.max(2 * this.#greetWait, Math.ceil(longest * FIRST_WAIT)))
     return (this.#greetAt = now + this.#greetWait)
   }

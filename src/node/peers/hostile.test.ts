@@ -323,7 +323,7 @@ describe('ingress', () => {
   const context = {
     networkId: network.networkId,
     finalHeight: () => 0,
-    isMember: (key: Uint8Array, height: number) => (height > 16 ? null : known.has(toHex(key))),
+    setAt: (height: number) => (height > 16 ? null : { weights: new Map([...known].map(key => [key, 1])) }),
     isAgent: (key: Uint8Array) => known.has(toHex(key))
   }
   const strangers = Array.from({ length: 100 }, (_, i) => signerAt(2000 + i))
@@ -390,7 +390,7 @@ describe('ingress', () => {
     const door = new Ingress({
       networkId: victim.core.networkId,
       finalHeight: () => victim.core.tree.final.height,
-      isMember: (key, height) => victim.core.rounds.setAt(height)?.weights.has(toHex(key)) ?? null,
+      setAt: height => victim.core.rounds.setAt(height),
       isAgent: key => victim.core.agent(key) !== null
     })
     let refused = 0

@@ -35,7 +35,7 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const context = {
   networkId: network.networkId,
   finalHeight: () => FINAL,
-  isMember: (key: Uint8Array, height: number) => (height > FINAL + 100 ? null : known.has(toHex(key))),
+  setAt: (height: number) => (height > FINAL + 100 ? null : { weights: new Map([...known].map(key => [key, 1])) }),
   isAgent: (key: Uint8Array) => known.has(toHex(key))
 }
 
@@ -348,7 +348,7 @@ describe('a reading shared by several nodes', () => {
     const doors = [
       new Ingress(context),
       new Ingress({ ...context, finalHeight: () => FINAL + 1 }),
-      new Ingress({ ...context, isMember: () => false }),
+      new Ingress({ ...context, setAt: () => ({ weights: new Map() }) }),
       new Ingress(context)
     ]
     const opened = doors.map(door => door.openGossip('peer', topic, bytes, 'id', 0, reading))
@@ -380,7 +380,7 @@ describe('a reading shared by several nodes', () => {
     for (const length of [MAX_GOSSIP_BYTES, 4]) while (affordable(length)) continue
     ingress.openGossip('greedy', 'vote', bytes, 'new', 0, reading)
     expect(looked).toEqual([])
-    new Ingress({ ...context, isMember: () => null }).openGossip('peer', 'vote', bytes, 'new', 0, reading)
+    new Ingress({ ...context, setAt: () => null }).openGossip('peer', 'vote', bytes, 'new', 0, reading)
     expect(looked).toEqual(['decoded'])
   })
 })

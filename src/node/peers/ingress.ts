@@ -8,7 +8,9 @@
  * Two drivers use it: the simulator checks signatures at once, a live node by promise. Therefore `open…` says which signatures must hold, and the driver
  * comes back through `admit`.
  */
-import { certificateChecks, inspectCertificate } from '../../core/consensus/certificates'
+import { hexOf } from '../../core/bytes'
+import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
+import type { Members } from '../../core/consensus/certificates'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../../core/schema'
 import type { StateHeader } from '../../core/light/schema'
 import type { Announce, Block, Certificate, Opinion, Transaction, Vote } from '../../core/schema'
@@ -29,7 +31,7 @@ import type { PeerId, Topic } from '../ports'
 /** Longest gossip message: an announcement with its body and a certificate. */
 export const MAX_GOSSIP_BYTES = 48 * 1024
 /** Gossip messages whose ids are remembered: about a minute of the largest class. */
-const MAX_SEEN_MESSAGES = 16_384
+export const MAX_SEEN_MESSAGES = 16_384
 /** Bytes that a peer may hand over in the long run: votes and bodies of 30 members at 2 s need about 60 kB/s. */
 export const PEER_BYTES_PER_SECOND = 1024 * 1024
 /** Bytes that it may hand over at once: four of the longest replies, for a node that catches up. */
@@ -62,10 +64,13 @@ const MAX_BUCKETS = 512
 export interface IngressContext {
   networkId: Uint8Array
   finalHeight(): number
-  /** Is this key in the validator set of that height? Null: the set is not known here. */
-  isMember(publicKey: Uint8Array, height: number): boolean | null
+  /** The validator set of that height; null: it is not known here. */
+  setAt(height: number): Members | null
   isAgent(publicKey: Uint8Array): boolean
 }
+
+/** For a door that belongs to no node. */
+export const EVERYBODY: Members = { weights: { get: () => 1 } }
 
 /** A message that is well formed; it becomes `Verified` when all its checks hold. */
 export interface Opened<N extends Message['kind']> {
@@ -145,14 +150,17 @@ interface Bucket {
   at: number
 }
 
+/** Ids of gossip that has been let in. */
+export type SeenIds = Pick<GenerationMap<string, true>, 'get' | 'set'>
+
 export class Ingress {
   readonly #context: IngressContext
-  readonly #seen: GenerationMap<string, true>
+  readonly #seen: SeenIds
   readonly #buckets: GenerationMap<PeerId, Bucket>
 
-  constructor(context: IngressContext) {
+  constructor(context: IngressContext, seen: SeenIds = new GenerationMap(MAX_SEEN_MESSAGES)) {
     this.#context = context
-    this.#seen = new GenerationMap(MAX_SEEN_MESSAGES)
+    this.#seen = seen
     this.#buckets = new GenerationMap(MAX_BUCKETS)
   }
 
@@ -248,17 +256,15 @@ export class Ingress {
 
   /** Only members of the set of a height have a say there. */
   #stranger(publicKey: Uint8Array, height: number): Refusal | null {
-    const member = this.#context.isMember(publicKey, height)
-    return member === true ? null : member === null ? UNKNOWN_SET : NOT_A_MEMBER
+    const set = this.#context.setAt(height)
+    return set === null ? UNKNOWN_SET : set.weights.get(hexOf(publicKey)) === undefined ? NOT_A_MEMBER : null
   }
 
   /** The same of all who signed a certificate: a hundred signatures of strangers are not worth a look. */
-  #strangers({ height, signatures }: Certificate): Refusal | null {
-    for (const { voter } of signatures) {
-      const stranger = this.#stranger(voter, height)
-      if (stranger !== null) return stranger
-    }
-    return null
+  #strangers(certificate: Certificate | undefined): Refusal | null {
+    if (certificate === undefined || certificate.signatures.length === 0) return null
+    const set = this.#context.setAt(certificate.height)
+    return set === null ? UNKNOWN_SET : certificateWeight(certificate, set) === null ? NOT_A_MEMBER : null
   }
 
   /** Why this node has no use for the message now, before any signature is looked at; nobody's fault. */
@@ -272,7 +278,7 @@ export class Ingress {
         const outside = this.#outside(message.value.header.height)
         if (outside !== null) return outside
         if (!this.#context.isAgent(message.value.header.proposer)) return UNKNOWN_PROPOSER
-        return message.value.parentCertificate.map(certificate => this.#strangers(certificate)).find(stranger => stranger !== null) ?? null
+        return this.#strangers(message.value.parentCertificate[0])
       }
       case 'certificate':
         return this.#outside(message.value.height) ?? this.#strangers(message.value)

@@ -36,6 +36,9 @@ export class PeerBook {
   /** The same notes by public key: nothing keeps two peers from naming the same one. */
   readonly #byKey = new Map<string, PeerNote[]>()
   #turn = 0
+  /** No peer claims more final blocks. Nearly always that settles who is ahead, which is asked after most inputs. */
+  #highest = 0
+  #strangers = 0
 
   /** @returns the peers that are new */
   replaceLinks(peers: readonly PeerId[]): PeerId[] {
@@ -48,11 +51,18 @@ export class PeerBook {
     const fresh = [...present].filter(peer => !this.#notes.has(peer))
     for (const peer of fresh)
       this.#notes.set(peer, { peer, publicKey: null, light: false, height: 0, finalHeight: 0, lead: 0, failures: 0, skip: 0, emptyClaims: 0 })
+    this.#strangers = this.all().filter(note => note.publicKey === null).length
+    this.#highest = Math.max(0, ...this.all().map(note => note.finalHeight))
     return fresh
   }
 
   get size(): number {
     return this.#notes.size
+  }
+
+  /** Whether some peer has not said hello yet. */
+  get hasStrangers(): boolean {
+    return this.#strangers > 0
   }
 
   all(): PeerNote[] {
@@ -64,6 +74,7 @@ export class PeerBook {
     const note = this.#notes.get(peer)
     if (note === undefined) return
     const publicKey = hexOf(hello.publicKey)
+    if (note.publicKey === null) this.#strangers--
     if (note.publicKey !== publicKey) {
       this.#forgetKey(note)
       note.publicKey = publicKey
@@ -72,12 +83,19 @@ export class PeerBook {
       else others.push(note)
     }
     note.light = hello.role === ROLE_LIGHT
-    noteHeights(note, hello, ownFinal)
+    this.#noteHeights(note, hello, ownFinal)
   }
 
   /** @param ownFinal this node's final height at this moment */
   notePresence(presence: Presence, ownFinal: number): void {
-    for (const note of this.#byKey.get(hexOf(presence.sender)) ?? []) noteHeights(note, presence, ownFinal)
+    for (const note of this.#byKey.get(hexOf(presence.sender)) ?? []) this.#noteHeights(note, presence, ownFinal)
+  }
+
+  #noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
+    note.height = height
+    note.finalHeight = finalHeight
+    note.lead = Math.min(0, finalHeight - ownFinal)
+    if (finalHeight > this.#highest) this.#highest = finalHeight
   }
 
   #forgetKey(note: PeerNote): void {
@@ -149,12 +167,14 @@ export class PeerBook {
    * node that waits for its answer.
    */
   nextAhead(ownFinal: number): PeerNote | null {
+    if (this.#highest <= ownFinal + 1) return null
     const ahead = this.#credible().filter(note => note.finalHeight > ownFinal + 1)
     return ahead.length === 0 ? null : ahead[this.#turn++ % ahead.length]!
   }
 
   /** Credible peers that claim final blocks above this height, the furthest first. */
   aheadOf(finalHeight: number): PeerId[] {
+    if (this.#highest <= finalHeight) return []
     return this.#credible()
       .filter(note => note.finalHeight > finalHeight)
       .sort((a, b) => b.finalHeight - a.finalHeight)
@@ -169,15 +189,19 @@ export class PeerBook {
    * @param votes whether it has a vote. Keys cost nothing: where any voter is ready, all others are there, and say what the voters say.
    */
   leads(ownFinal: number, tells: (publicKey: string) => boolean, votes: (publicKey: string) => boolean): number[] {
+    const ofVoters: number[] = []
+    const ofOthers: number[] = []
     // By key: a second link gives nobody a second voice.
-    const leads = new Map<string, number>()
-    for (const { publicKey, failures, emptyClaims, finalHeight, lead } of this.#useful()) {
-      if (publicKey === null || failures >= DISTRUST_AFTER) continue
-      const ahead = emptyClaims < DISTRUST_AFTER ? Math.max(finalHeight - ownFinal, lead) : lead
-      leads.set(publicKey, Math.max(leads.get(publicKey) ?? -Infinity, ahead < 0 && !tells(publicKey) ? 0 : ahead))
-    }
-    const said = medianLead([...leads].filter(([publicKey]) => votes(publicKey)).map(([, lead]) => lead))
-    return said === null ? [...leads.values()] : [...leads].map(([publicKey, lead]) => (votes(publicKey) ? lead : said))
+    this.#byKey.forEach((notes, publicKey) => {
+      let ahead = -Infinity
+      for (const { light, failures, emptyClaims, finalHeight, lead } of notes)
+        if (!light && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
+      if (ahead === -Infinity) return
+      const leads = votes(publicKey) ? ofVoters : ofOthers
+      leads.push(ahead < 0 && !tells(publicKey) ? 0 : ahead)
+    })
+    const said = ofOthers.length === 0 ? null : medianLead(ofVoters)
+    return ofVoters.concat(said === null ? ofOthers : ofOthers.fill(said))
   }
 
   /**
@@ -190,6 +214,7 @@ export class PeerBook {
    * @param age of this node's final block, in blocks that a room makes meanwhile
    */
   behind(finalHeight: number, votes: (publicKey: string) => boolean, age = 0): number {
+    if (this.#highest <= finalHeight) return 0
     const greeted = this.#credible().filter(({ publicKey }) => publicKey !== null)
     const ahead = age >= LONG_WAY ? greeted.filter(note => note.finalHeight > finalHeight) : []
     const said = medianClaim(ahead.length > 0 ? ahead : greeted, finalHeight)
@@ -202,6 +227,7 @@ export class PeerBook {
 
   /** The most final blocks that any trusted peer claims to be ahead: where no more than its proof is at stake. */
   furthest(finalHeight: number): number {
+    if (this.#highest <= finalHeight) return 0
     let furthest = 0
     for (const note of this.#notes.values()) if (isCredible(note)) furthest = Math.max(furthest, note.finalHeight - finalHeight)
     return furthest
@@ -214,10 +240,4 @@ const isCredible = ({ light, failures, emptyClaims }: PeerNote): boolean => !lig
 function medianClaim(notes: readonly PeerNote[], finalHeight: number): number {
   const leads = notes.map(note => note.finalHeight - finalHeight).sort((a, b) => a - b)
   return Math.max(0, leads[Math.floor((leads.length - 1) / 2)] ?? 0)
-}
-
-function noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
-  note.height = height
-  note.finalHeight = finalHeight
-  note.lead = Math.min(0, finalHeight - ownFinal)
 }

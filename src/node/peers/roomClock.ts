@@ -105,8 +105,14 @@ export class RoomClock {
     if (known !== undefined && clock <= known.clock && finalHeight <= known.finalHeight) return
     const ahead = clock - own
     const isBest = known === undefined || ahead >= known.ahead || own - known.at > KEPT_MS
-    const word = { ahead: isBest ? ahead : known.ahead, at: isBest ? own : known.at, clock, finalHeight }
-    this.#heard.set(member, word)
+    const word = known ?? { ahead, at: own, clock, finalHeight }
+    if (known === undefined) this.#heard.set(member, word)
+    word.clock = clock
+    word.finalHeight = finalHeight
+    if (isBest) {
+      word.ahead = ahead
+      word.at = own
+    }
     this.#latest = member
     if (!this.#isNear(word.ahead)) this.#agreed = null
   }
@@ -125,18 +131,24 @@ export class RoomClock {
       if (!weights.has(this.#latest)) this.#heard.delete(this.#latest)
       return
     }
-    const voices = [{ ahead: 0, weight: weights.get(self) ?? 0 }]
-    for (const [member, word] of this.#heard) {
+    this.#weigh(own, weights.get(self) ?? 0, { total, weights }, finalHeight)
+  }
+
+  #weigh(own: number, ownWeight: number, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
+    const voices = [{ ahead: 0, weight: ownWeight }]
+    let areNear = this.#isNear(0)
+    this.#heard.forEach((word, member) => {
       const weight = weights.get(member)
-      if (weight === undefined) this.#heard.delete(member)
-      else if (Math.abs(own - word.at) <= HEARD_MS && word.finalHeight + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead: word.ahead, weight })
-    }
+      if (weight === undefined) return void this.#heard.delete(member)
+      areNear &&= this.#isNear(word.ahead)
+      if (Math.abs(own - word.at) <= HEARD_MS && word.finalHeight + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead: word.ahead, weight })
+    })
     const isQuorum = 3 * voices.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
     if (!isQuorum && this.#isSure) return
     this.#isSure = isQuorum
-    const median = medianOf(voices)
-    if (Math.abs(median - this.#ahead) > TOLERANCE_MS) this.#ahead = Math.abs(median) > TOLERANCE_MS ? median : 0
-    if (isQuorum && this.#isNear(0) && [...this.#heard.values()].every(({ ahead }) => this.#isNear(ahead))) this.#agreed = weights
+    if (isQuorum && areNear) this.#agreed = weights
+    const median = areNear ? this.#ahead : medianOf(voices)
+    if (!this.#isNear(median)) this.#ahead = Math.abs(median) > TOLERANCE_MS ? median : 0
   }
 }
 

@@ -72,6 +72,7 @@ export class StandingOrder {
   /** Of the start, or of the end of a sleep. */
   #openedAt: number
   /** When it wants to look again, unless another round begins. */
+  #isAuthority: boolean | undefined
   #due = 0
   #round = 0
   #flushedAt = -Infinity
@@ -89,7 +90,7 @@ export class StandingOrder {
   }
 
   get #rules(): boolean {
-    return isAuthority(this.desk.genesis, this.desk.publicKey)
+    return (this.#isAuthority ??= isAuthority(this.desk.genesis, this.desk.publicKey))
   }
 
   // ------------------------------------------------------------------------------------- what is heard
@@ -126,8 +127,9 @@ export class StandingOrder {
 
   /** @returns when to call again, this node's clock */
   pursue(now: number): number {
+    if (!this.#rules) return Infinity
     const isCaredFor = this.desk.knowsLeaving || this.options.renewsRules === true
-    if (!this.#rules || !isCaredFor || this.desk.tree.final.height === 0) return Infinity
+    if (!isCaredFor || this.desk.tree.final.height === 0) return Infinity
     const { round } = this.desk.rounds
     if (now < this.#due && round === this.#round) return this.#due
     this.#round = round

@@ -18,18 +18,18 @@ interface Row {
 }
 
 /** What tells the rows of a table apart. */
-const KEYS: Record<Table, readonly (keyof Row)[]> = {
-  meta: ['name'],
-  blocks: ['hash'],
-  certificates: ['height', 'kind', 'hash'],
-  votes: ['height', 'kind', 'hash', 'parent'],
-  snapshots: ['height'],
-  chunks: ['root'],
-  ahead: ['root'],
-  stateHeaders: ['height']
+const KEYS: Record<Table, (row: Row) => string> = {
+  meta: row => row.name!,
+  blocks: row => row.hash!,
+  certificates: row => `${row.height}/${row.kind}/${row.hash}`,
+  votes: row => `${row.height}/${row.kind}/${row.hash}/${row.parent}`,
+  snapshots: row => String(row.height),
+  chunks: row => row.root!,
+  ahead: row => row.root!,
+  stateHeaders: row => String(row.height)
 }
 
-const keyOf = (table: Table, row: object): string => KEYS[table].map(field => (row as Row)[field]).join('/')
+const keyOf = (table: Table, row: object): string => KEYS[table](row as Row)
 
 export class MemoryTables {
   readonly #tables: Record<Table, Map<string, Row>>

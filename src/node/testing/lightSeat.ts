@@ -35,7 +35,7 @@ export class LightSeat {
   ) {
     const { genesis } = table.network
     this.core = new LightCore({ genesis, signer: signerAt(number), name: `Light ${number}`, ...options })
-    this.#door = new Ingress({ networkId: this.core.network.networkId, finalHeight: () => this.core.head.height, isMember: () => null, isAgent: () => false })
+    this.#door = new Ingress({ networkId: this.core.network.networkId, finalHeight: () => this.core.head.height, setAt: () => null, isAgent: () => false })
     this.give({ type: 'links', peers: peers.map(String) })
   }
 

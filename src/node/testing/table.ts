@@ -3,7 +3,6 @@
  * same delay.
  */
 import { messageBytes } from '../../core/wire'
-import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteRow } from '../../core/consensus/voteGuard'
@@ -112,7 +111,7 @@ export class NodeTable {
     this.doors[node] = new Ingress({
       networkId: core.networkId,
       finalHeight: () => core.tree.final.height,
-      isMember: (key, height) => core.rounds.setAt(height)?.weights.has(toHex(key)) ?? null,
+      setAt: height => core.rounds.setAt(height),
       isAgent: key => core.agent(key) !== null
     })
   }

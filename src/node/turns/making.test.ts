@@ -15,7 +15,7 @@ import { addBlock, compose, createNetwork, makeBlock, signerAt, TEST_TIME } from
 import { decodeMessage, encodeMessage, messageBytes } from '../../core/wire'
 import { createNodeFast } from '../../platform/crypto/nodeFast'
 import { announceOf } from '../peers/answers'
-import { Ingress } from '../peers/ingress'
+import { EVERYBODY, Ingress } from '../peers/ingress'
 import { lostBlock } from '../blocks/findBlock'
 import { miningLine } from '../views/narrator'
 import { NodeTable } from '../testing/table'
@@ -345,7 +345,7 @@ describe('announce, ask, send, count', () => {
 describe('what a vote says', () => {
   const network = createNetwork(4, PARAMETERS)
   const [alice] = network.signers
-  const context = { networkId: network.networkId, finalHeight: () => 0, isMember: () => true, isAgent: () => true }
+  const context = { networkId: network.networkId, finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true }
   const hash = new Uint8Array(32).fill(7)
 
   it('M040: a vote can only approve; to think badly of a block there is the opinion, which has a verdict of two values', () => {

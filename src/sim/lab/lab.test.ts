@@ -48,7 +48,7 @@ describe('a run of the lab', () => {
     const scenario = scenarioOf(CALM_ROOM)
     if (!scenario.ok) throw new Error(scenario.detail)
     const run = new LabRun(scenario.value, CALM_ROOM, platform())
-    const pieces = [await run.play(3000), await run.play(6100), await run.play(9000)]
+    const pieces = [run.play(3000), run.play(6100), run.play(9000)]
     expect(pieces.at(-1)!.digest).toBe(whole.digest)
     expect(pieces.flatMap(messagesOf)).toEqual(messagesOf(whole))
     expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(whole.blocks)

@@ -14,14 +14,8 @@ const KEPT_RUNS = 8
 
 const GONE: Failure = { ok: false, code: 'no-such-run', message: 'This run is over.' }
 
-interface Kept {
-  run: LabRun
-  /** One piece after another. */
-  played: Promise<unknown>
-}
-
 export class LabRuns {
-  readonly #runs = new Map<number, Kept>()
+  readonly #runs = new Map<number, LabRun>()
   #opened = 0
 
   #sandbox: Promise<OwnSandbox> | null = null
@@ -39,7 +33,7 @@ export class LabRuns {
     if (own?.ok === false) return { ok: false, code: own.code, message: own.detail }
     const run = new LabRun(scenario.value, script, await this.platform(), own?.value ?? null)
     const id = ++this.#opened
-    this.#runs.set(id, { run, played: Promise.resolve() })
+    this.#runs.set(id, run)
     for (const old of [...this.#runs.keys()].slice(0, -KEPT_RUNS)) this.#runs.delete(old)
     return { ok: true, value: { ...run.about, id } }
   }
@@ -56,11 +50,8 @@ export class LabRuns {
   }
 
   async play(id: number, until: number): Promise<Result<LabPiece>> {
-    const kept = this.#runs.get(id)
-    if (kept === undefined) return GONE
-    const piece = kept.played.then(() => kept.run.play(until))
-    kept.played = piece.catch(() => undefined)
-    return { ok: true, value: await piece }
+    const run = this.#runs.get(id)
+    return run === undefined ? GONE : { ok: true, value: run.play(until) }
   }
 
   close(id: number): void {

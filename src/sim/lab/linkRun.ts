@@ -17,7 +17,7 @@ export async function linesOfLink(link: string, platform: SimPlatform, openSandb
   const own = script.own === undefined ? null : OwnRules.open(await openSandbox(), script.own)
   if (own?.ok === false) return `The script of this run cannot be used. ${own.detail}`
   const run = new LabRun(scenario.value, script, platform, own?.value ?? null)
-  const piece = await run.play(wordsUntil(parsed.script))
+  const piece = run.play(wordsUntil(parsed.script))
   return [
     ...linesOfBlocks(piece, run.about.names),
     ...(piece.trouble

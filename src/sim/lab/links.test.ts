@@ -2,10 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { shareOf } from '../../../scripts/lib/share.mjs'
 import { PIECE_MS, wordsUntil } from '../../bridge/lab'
 import { linkOf } from '../../bridge/labLink'
-import { VerificationCache } from '../../core/crypto/verificationCache'
-import { createPrefetch } from '../../core/crypto/verifier'
+import { openSign } from '../../core/crypto/openSign'
 import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
-import { createWebCryptoFast } from '../../platform/crypto/webCryptoFast'
 import { openSandbox } from '../../platform/sandbox/quickjs'
 import { linkOfSeed } from '../testing/links'
 import type { SimPlatform } from '../simulation'
@@ -14,12 +12,8 @@ import { linesOfLink } from './linkRun'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 
-/** As the worker of a page has it: signatures are judged by promise. */
-async function workerPlatform(): Promise<SimPlatform> {
-  const cache = new VerificationCache()
-  const fast = await createWebCryptoFast(globalThis.crypto.subtle)
-  return { fastVerify: null, cache, prefetch: createPrefetch({ cache, fast: fast! }) }
-}
+/** As the worker of a page has it. */
+const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null, fastSign: openSign })
 
 /** Piece by piece, as a page asks for it. */
 async function wordsOnAPage(link: string): Promise<string> {

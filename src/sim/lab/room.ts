@@ -175,9 +175,9 @@ export class LabRun {
   }
 
   /** Goes on until then, virtual ms since the start. */
-  async play(until: number): Promise<LabPiece> {
+  play(until: number): LabPiece {
     try {
-      if (!this.#isOver) await this.simulation.runUntilAsync(SIM_EPOCH_MS + until)
+      if (!this.#isOver) this.simulation.runUntil(SIM_EPOCH_MS + until)
     } catch (error) {
       if (!(error instanceof Violation)) throw error
       this.#isOver = true

@@ -5,32 +5,43 @@ import { AS_WRITTEN } from '../asWritten/index'
 import { comparisonOf } from '../asWritten/report'
 import { RuleRecorder } from '../lab/ruleRecorder'
 import { labScenario } from '../labRun'
+import { SignatureAudit } from '../signatureAudit'
 import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import type { SimPlatform } from '../simulation'
 import { Violation } from '../violation'
 
-/** Virtual time of a run between two chances for other calls, ms. */
-const RUN_STEP_MS = 1000
+/** Virtual time of a run between two looks at the clock, ms. */
+const RUN_STEP_MS = 200
+/** Work between two chances for other calls, ms: each costs a browser up to four. */
+const BREATH_MS = 200
 
 /** @returns `violation` when an invariant broke */
 export async function runScenario(options: SimRun, platform: SimPlatform, clock: Clock): Promise<Result<SimRunReport>> {
   const scenario = labScenario(options)
   if (!scenario.ok) return { ok: false, code: scenario.code, message: `There is no such run: ${scenario.detail}.` }
   const startedAt = clock.now()
-  const simulation = new Simulation(scenario.value, platform)
+  const thread = platform.openJudge?.() ?? null
+  const audit = thread && new SignatureAudit(thread)
+  const simulation = new Simulation(scenario.value, audit ? { ...platform, trustOwn: true, onTrusted: audit.add } : platform)
   const end = SIM_EPOCH_MS + scenario.value.virtualMs
   try {
-    for (let at = SIM_EPOCH_MS; at < end;) {
+    for (let at = SIM_EPOCH_MS, since = startedAt; at < end;) {
       at = Math.min(at + RUN_STEP_MS, end)
-      await simulation.runUntilAsync(at)
+      simulation.runUntil(at)
+      if (clock.now() - since < BREATH_MS) continue
+      await new Promise<void>(resolve => void clock.after(0, resolve))
+      since = clock.now()
     }
     simulation.judge()
+    await audit?.close()
   } catch (error) {
     if (error instanceof Violation) return { ok: false, code: 'violation', message: `An invariant broke: ${error.message}.` }
     throw error
+  } finally {
+    thread?.end()
   }
   const { finalHeight, logHash, messages, virtualMs } = simulation.result()
-  const { signaturesVerified } = simulation.work
+  const signaturesVerified = simulation.work.signaturesVerified + (audit?.verified ?? 0)
   return { ok: true, value: { finalHeight, logHash, messages, signaturesVerified, virtualMs, wallMs: clock.now() - startedAt } }
 }
 

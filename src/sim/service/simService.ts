@@ -34,7 +34,7 @@ export class SimService implements SimApi {
     this.#lab = new LabRuns(platform, openSandbox)
   }
 
-  /** Starts come one after another, however fast they are asked for: each waits for signatures on its way. */
+  /** Starts come one after another, however fast they are asked for. */
   start(options: SimStart): Promise<Result<null>> {
     const started = this.#starting.then(() => this.#open(options))
     this.#starting = started.then(
@@ -50,7 +50,7 @@ export class SimService implements SimApi {
     const scenario = shownScenario(options)
     if (!scenario.ok) return scenario
     const stage = new Stage(scenario.value, options, await this.platform(), this.clock)
-    await stage.rise()
+    stage.rise()
     if (run !== this.#run) return NOT_STARTED
     this.#stage = stage
     stage.play()

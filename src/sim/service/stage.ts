@@ -30,7 +30,6 @@ export class Stage {
   #made = false
   #playing = false
   /** A step is under way; it may have to wait for signatures. */
-  #stepping = false
   #steppedAt = 0
   #cancel: (() => void) | null = null
   /** Virtual time shows as time of day from the start on, so that countdowns run. */
@@ -57,10 +56,10 @@ export class Stage {
   }
 
   /** Plays what nobody watches: the first blocks. */
-  async rise(): Promise<void> {
+  rise(): void {
     const prelude = PRELUDE_INTERVALS * this.simulation.scenario.blockIntervalMs
     this.#shift = this.#clock.now() - SIM_EPOCH_MS - prelude
-    await this.simulation.runUntilAsync(SIM_EPOCH_MS + prelude)
+    this.simulation.runUntil(SIM_EPOCH_MS + prelude)
   }
 
   #observer(scenario: Scenario): SimObserver {
@@ -90,7 +89,7 @@ export class Stage {
     if (this.#playing) return
     this.#playing = true
     this.#steppedAt = this.#clock.now()
-    void this.#step()
+    this.#step()
   }
 
   pause(): void {
@@ -104,27 +103,16 @@ export class Stage {
     this.publisher.stop()
   }
 
-  /** One step at a time: the next is planned when this one has ended, however long its signatures take. */
-  async #step(): Promise<void> {
-    if (this.#stepping) return
-    this.#stepping = true
-    try {
-      await this.#advance()
-    } finally {
-      this.#stepping = false
-    }
-    if (this.#playing) this.#cancel = this.#clock.after(STEP_MS, () => void this.#step())
-  }
-
-  async #advance(): Promise<void> {
+  /** One step at a time: the next is planned when this one has ended, however long it takes. */
+  #step(): void {
     const now = this.#clock.now()
     const elapsed = Math.min(MAX_STEP_MS, now - this.#steppedAt)
     this.#steppedAt = now
-    if (!this.#playing) return
-    await this.simulation.runUntilAsync(this.simulation.now + elapsed * this.#speed)
+    this.simulation.runUntil(this.simulation.now + elapsed * this.#speed)
     // Pauses and naps stop virtual time; the shift keeps countdowns true.
     this.#shift = now - this.simulation.now
     this.publisher.changed()
+    this.#cancel = this.#clock.after(STEP_MS, () => this.#step())
   }
 
   lookThrough(node: number): void {

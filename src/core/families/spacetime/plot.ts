@@ -7,7 +7,7 @@ import { merklePath, merkleRoot, merkleTree, rootOf } from '../../merkle'
 import type { MerkleTree } from '../../merkle'
 import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
 import { leafReader, leavesFrom } from '../../pages/leaves'
-import { plotPages } from '../../pages/pages'
+import { wholePlot } from '../../pages/pages'
 import { columnOf, leafOf, leavesPerValue } from '../../pages/question'
 import { lookThrough } from '../../pages/scan'
 import { runsOf } from './reading'
@@ -30,7 +30,7 @@ export function plotRoot(owner: Uint8Array, seed: Uint8Array, leaves: number, le
 
 /** @param leaves a power of two, and with the second function at least a page */
 export function createPlot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): PlotTree {
-  const values = leafFunction === PAGE_FUNCTION ? plotPages(owner, seed, 0, leaves / PAGE_LEAVES) : leavesFrom(owner, seed, 0, leaves)
+  const values = leafFunction === PAGE_FUNCTION ? wholePlot(owner, seed, leaves / PAGE_LEAVES) : leavesFrom(owner, seed, 0, leaves)
   const perValue = leavesPerValue(leafFunction)
   const bytes = perValue * HASH_BYTES
   const tree = merkleTree(leaves / perValue, index => values.subarray(index * bytes, (index + 1) * bytes))

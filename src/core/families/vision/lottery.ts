@@ -30,9 +30,13 @@ export function rotationSeed(rankSeed: Uint8Array, height: number, salt: Uint8Ar
   return taggedHash('mining', rankSeed, u64le(height), salt, u32le(rotation))
 }
 
+/** To ask a short array for its buffer makes an engine allocate one. */
+const staged = new DataView(new ArrayBuffer(8))
+
 /** The first eight bytes, little-endian. */
 export function u64FromSeed(seed: Uint8Array): bigint {
-  return new DataView(seed.buffer, seed.byteOffset, 8).getBigUint64(0, true)
+  for (let i = 0; i < 8; i++) staged.setUint8(i, seed[i]!)
+  return staged.getBigUint64(0, true)
 }
 
 /** Scales a draw to 0 … n − 1 without a modulo; the bias is at most n / 2⁶⁴. */

@@ -7,6 +7,7 @@
  */
 import { compareBytes, equalBytes } from '../../bytes'
 import { decode, decodeChecked, encode } from '../../codec'
+import { memo } from '../../memo'
 import { assert, fail } from '../../result'
 import type { AgentRecord, ChainConfig, Genesis, Header } from '../../schema'
 import { networkIdOf } from '../../signing'
@@ -165,6 +166,9 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return adaptive ? jitterByPool(fitting, draw.pool.length) : fitting
   }
 
+  /** Asked with every input until the turn has come. */
+  const jitterFor = memo((draw: Draw) => memo((self: Uint8Array) => jitterMs(draw, self)))
+
   const timeOfRank = (parent: WorldState, rank: number): number => parent.timestamp + blockIntervalMs + rank * drawFor(parent).timeoutMs
 
   const missed = (parent: WorldState, header: PlacedHeader): readonly Uint8Array[] => {
@@ -203,7 +207,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
 
     proposalTime(parent, turn, self, clock) {
       const draw = drawFor(parent)
-      return slotTime(draw, turn.rank, clock) + jitterMs(draw, self)
+      return slotTime(draw, turn.rank, clock) + jitterFor(draw)(self)
     },
     voteTime: (parent, header, clock) => slotTime(drawFor(parent), header.rank, clock),
     timestamp: (parent, turn) => timeOfRank(parent, turn.rank),

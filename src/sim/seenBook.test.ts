@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest'
+import { GenerationMap } from '../core/crypto/generationMap'
+import { Random } from './random'
+import { SeenBook } from './seenBook'
+
+it('each node remembers and forgets as by a map of its own, and starts with nothing', () => {
+  const random = new Random(1)
+  const book = new SeenBook(3, 8)
+  const start = node => [book.open(node), new GenerationMap(8)]
+  const nodes = [0, 1, 2].map(start)
+  for (let step = 0; step < 5000; step++) {
+    const [node, id] = [random.below(3), String(random.below(16))]
+    if (random.chance(10)) nodes[node] = start(node)
+    const [shared, own] = nodes[node]
+    expect(shared.get(id)).toBe(own.get(id))
+    if (random.chance(700)) for (const seen of nodes[node]) seen.set(id, true)
+  }
+})
