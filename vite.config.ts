@@ -149,7 +149,7 @@ function leaveOutJson(): Plugin {
 /** Sentences about wrong calls: the code here makes none of them. */
 const LONG_WORDS = /\b(Error|InvalidParametersError|super)\((?:`[^`]{20,}`|'[^']{20,}'|"[^"]{20,}")\)/g
 const WORDY =
-  /\/node_modules\/(?:(?:multiformats|uint8arraylist|uint8-varint|protons-runtime|it-[\w-]+|@noble\/\w+|@libp2p\/crypto)\/.*|@chainsafe\/(?:persistent-merkle-tree\/lib\/.*|ssz\/lib\/(?:view|viewDU|util)\/.*)|@libp2p\/webrtc\/dist\/src\/error|@libp2p\/gossipsub\/dist\/src\/score\/peer-score-params)\.js$/
+  /\/node_modules\/(?:(?:multiformats|uint8arraylist|uint8-varint|protons-runtime|it-[\w-]+|@noble\/\w+|@libp2p\/(?:crypto|peer-store|peer-record))\/.*|@chainsafe\/(?:persistent-merkle-tree\/lib\/.*|ssz\/lib\/(?:view|viewDU|util)\/.*)|@libp2p\/webrtc\/dist\/src\/error|@libp2p\/gossipsub\/dist\/src\/score\/peer-score-params)\.js$/
 
 function leaveOutWords(): Plugin {
   return {

@@ -261,11 +261,11 @@ export interface NodeStore {
   init(genesis: Uint8Array): Promise<void>
   /**
    * R6: reads the rows of that height and the watermark, decides by `admitVote`, and writes, all in ONE atomic step.
-   * `blocks` (the one proposed or voted for) are kept in the same step, so that whoever promised a block can also serve it after a crash.
+   * `blocks` (the one proposed or voted for) are kept in the same step, so that whoever promised a block can also serve it after a crash. So are the `proofs` that it rests on.
    * Before it reports `{ok: true}` the key's mark beside the database is at least as high: a database that comes back older than that abstains.
    * The vote may leave the tab only after `{ok: true}`; a rejected promise means: abstain.
    */
-  castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome>
+  castVote(row: VoteRow, blocks: StoredBlock[], proofs?: readonly StoredCertificate[]): Promise<VoteOutcome>
   commit(batch: CommitBatch): Promise<void>
   /** Chunks of a snapshot that is still being fetched. They outlive a restart, and are collected once a committed snapshot names one of them. */
   keepChunks(chunks: StoredChunk[]): Promise<void>

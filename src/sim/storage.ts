@@ -67,7 +67,7 @@ export class SimStore {
   castVote(row: VoteRow, blocks: readonly StoredBlock[], now: number, takesMs: number): { outcome: VoteOutcome } & Written {
     const { blind = false, forgetful = false } = this.options
     const admit: typeof admitVote = blind || forgetful ? () => ({ ok: true }) : admitVote
-    const { result, changes } = this.#disk.run(tx => castVote(tx, row, blocks, admit))
+    const { result, changes } = this.#disk.run(tx => castVote(tx, row, blocks, [], admit))
     const { outcome, known } = result
     if (!outcome.ok) return { outcome, number: 0, doneAt: now + takesMs }
     const written = this.#disk.write(changes, now, takesMs)

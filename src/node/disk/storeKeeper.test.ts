@@ -114,6 +114,37 @@ describe('StoreKeeper', () => {
     expect((await store.load())?.final.height).toBe(1)
   })
 
+  const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
+
+  it('R6: a finalisation and its certificate are one write, also when that is tried again', async () => {
+    const { store, keeper, timers } = await refusing('castVote', 'unavailable')
+    keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
+    const cast = keeper.castVote(row('finalise', 2), [])
+    await vi.waitFor(() => expect(timers).toHaveLength(1))
+    expect(await store.certificate('notarise', 2)).toBeNull()
+    timers[0]()
+    expect(await cast).toEqual({ ok: true })
+    expect(await store.certificate('notarise', 2)).toEqual(proof)
+  })
+
+  it('a certificate that no finalisation follows is written by itself', async () => {
+    const { store, keeper } = await refusing('commit')
+    keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
+    await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
+  })
+
+  it.each([
+    [true, 12],
+    [false, 2]
+  ])('looked at: %s, asks how full the disk is %i times a minute', async (isSeen, times) => {
+    const store = new MemoryStore()
+    const usage = vi.spyOn(store, 'usage')
+    let now = 0
+    const keeper = new StoreKeeper(store, { now: () => now }, false, {})
+    for (; now < 60_000; now += 500) await keeper.measure(isSeen)
+    expect(usage).toHaveBeenCalledTimes(times)
+  })
+
   it('a disk without room for anything: abstains, names cause and remedy, tries again, and says when it is over', async () => {
     const refusing = { on: true }
     const store = new MemoryStore()

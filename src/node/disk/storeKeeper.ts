@@ -33,6 +33,9 @@ export interface StoreTeller {
   log(text: string): void
 }
 
+const isBareProof = (batch: CommitBatch): boolean =>
+  Object.entries(EMPTY_BATCH).every(([field, nothing]) => field === 'certificates' || batch[field as keyof CommitBatch] === nothing)
+
 export class StoreKeeper {
   #unwritten: CommitBatch[] = []
   #writing: Promise<void> = Promise.resolve()
@@ -69,9 +72,14 @@ export class StoreKeeper {
     return this.#trouble === null
   }
 
-  /** Begun at once, so that the disk takes it before a promise that comes after it: the certificate that a finalisation rests on. */
+  /** Begun at once, so that the disk takes it before a promise that comes after it. Bare certificates wait an instant: the finalisation that rests on them takes them along. */
   commit(batch: CommitBatch): void {
     this.#unwritten.push(batch)
+    if (isBareProof(batch)) void Promise.resolve().then(() => this.#begin())
+    else this.#begin()
+  }
+
+  #begin(): void {
     if (!this.#isWriting && !this.#isRetryDue) this.#writing = this.#write()
   }
 
@@ -81,6 +89,8 @@ export class StoreKeeper {
    * @returns null: the store cannot say yes, so abstain
    */
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome | null> {
+    const takesProof = row.kind === 'finalise' && !this.#isWriting && !this.#isRefused && this.#unwritten.length === 1 && isBareProof(this.#unwritten[0]!)
+    const proofs = takesProof ? this.#unwritten.pop()!.certificates : []
     let wasClosed = false
     for (;;) {
       // A finalisation rests on the certificate that was handed over before it.
@@ -89,7 +99,7 @@ export class StoreKeeper {
         continue
       }
       try {
-        const outcome = await this.#withRoom(() => this.store.castVote(row, blocks))
+        const outcome = await this.#withRoom(() => this.store.castVote(row, blocks, proofs))
         this.#recovered()
         return outcome
       } catch (error) {
@@ -148,8 +158,7 @@ export class StoreKeeper {
   /** What was handed over is written, as far as the store takes it; nothing is tried again. */
   async end(): Promise<void> {
     this.#stopped = true
-    if (this.#isRetryDue && !this.#isWriting) this.#writing = this.#write()
-    await this.#written()
+    await this.#flushed()
   }
 
   /** One transaction per batch, in order; what cannot be written now is tried again. */

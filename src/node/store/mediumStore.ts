@@ -129,9 +129,9 @@ export class MediumStore implements NodeStore {
     return this.medium.write(tx => keepGenesis(tx, genesis))
   }
 
-  async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome> {
+  async castVote(row: VoteRow, blocks: StoredBlock[], proofs: readonly StoredCertificate[] = []): Promise<VoteOutcome> {
     const mark = await this.#mark.forVote()
-    const { outcome, known } = await this.medium.write(tx => castVote(tx, row, blocks))
+    const { outcome, known } = await this.medium.write(tx => castVote(tx, row, blocks, proofs))
     // Not within the step: the next vote's write and this one's mark may be flushed at the same
     // time.
     if (!outcome.ok || (await this.#mark.raise(mark, known))) return outcome

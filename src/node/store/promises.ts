@@ -2,7 +2,7 @@
 import { equalBytes } from '../../core/bytes'
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
-import type { Identity, PromiseMark, SealedKey, StoredBlock } from '../ports'
+import type { Identity, PromiseMark, SealedKey, StoredBlock, StoredCertificate } from '../ports'
 import type { KeySafe } from './keySafe'
 import type { ForeignMark } from './promiseMark'
 import type { Step, Transaction } from './transaction'
@@ -14,26 +14,36 @@ import type { Step, Transaction } from './transaction'
 export function* promised(tx: Transaction): Step<PromiseMark & { watermark: number }> {
   const { promises = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
   const [highest] = yield* tx.range('votes', { from: watermark + 1, limit: 1, newestFirst: true })
-  // Where all rows are gone the watermark covers them.
-  return { height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark), promises, watermark }
+  return { ...markOf(highest, promises, watermark), watermark }
 }
 
+/** Where all rows are gone the watermark covers them. */
+const markOf = (highest: VoteRow | undefined, promises: number, watermark: number): PromiseMark => ({
+  height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark),
+  promises
+})
+
 /**
- * Reads the rows of the height and the watermark, decides, and keeps the promise with its blocks.
+ * Reads the rows of the height and the watermark, decides, and keeps the promise with its blocks and proofs.
  * @param admit the rule; only mutants of the simulator have another
- * @returns the outcome, and what was ever promised by then
+ * @returns the outcome, and where that is yes what was ever promised by then
  */
 export function* castVote(
   tx: Transaction,
   row: VoteRow,
   blocks: readonly StoredBlock[],
+  proofs: readonly StoredCertificate[] = [],
   admit: typeof admitVote = admitVote
 ): Step<{ outcome: VoteOutcome; known: PromiseMark }> {
-  const { watermark, ...known } = yield* promised(tx)
-  const rows = yield* tx.range('votes', { from: row.height, to: row.height })
+  const { promises: before = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
+  // One question for both: as a rule there is nothing above this height.
+  const fromHere = yield* tx.range('votes', { from: row.height })
+  const rows = fromHere.filter(({ height }) => height === row.height)
+  const known = markOf(fromHere.at(-1), before, watermark)
   const outcome = admit(rows, watermark, row)
   if (!outcome.ok) return { outcome, known }
   for (const block of blocks) tx.put('blocks', block)
+  for (const proof of proofs) tx.put('certificates', proof)
   // A rest that ends below the watermark is forgotten already.
   if (row.height <= watermark) return { outcome, known }
   if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent)) return { outcome, known }

@@ -290,6 +290,16 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.load())?.votes).toEqual([row('notarise', 1)])
       })
 
+      it('keeps the certificate that a finalisation rests on with it, and none with one that is refused', async () => {
+        const database = fresh()
+        const store = await open(database)
+        const proof = (height: number) => ({ kind: 'notarise' as const, height, hash: hashOf(height), bytes: Uint8Array.of(height) })
+        await store.castVote(row('notarise', 6, 1), [])
+        for (const height of [5, 6]) expect((await store.castVote(row('finalise', height), [block(height)], [proof(height)])).ok).toBe(height === 5)
+        const again = await reopen(database, store)
+        expect([await again.certificate('notarise', 5), await again.certificate('notarise', 6)]).toEqual([proof(5), null])
+      })
+
       it('keeps the block with the vote, and neither when refused', async () => {
         const database = fresh()
         const store = await open(database)
