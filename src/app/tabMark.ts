@@ -1,11 +1,12 @@
-/** Title and icon of the tab show name, height and mark, so that ten tabs of a local testnet can be told apart. */
+/** Title and icon of the tab show name and mark, so that ten tabs of a local testnet can be told apart. */
 import type { Status } from '../bridge/views'
 import { t } from './i18n'
 import type { Mark } from './marks/marks'
 
 /** @param status of the live node; null: this tab only watches */
 export function tabMark(document: Document, status: Status | null, mark: Mark): void {
-  const title = status ? `${status.name} · #${status.height}` : `${t.title}: ${t.tagline}`
+  // No height: a hidden tab is told none, and for each new title a browser paints its whole window.
+  const title = status ? `${status.name} · ${t.title}` : `${t.title}: ${t.tagline}`
   // Setting it to what it is still makes the browser tell its window.
   if (document.title !== title) document.title = title
   const icon = document.querySelector<HTMLLinkElement>('link[rel="icon"]')

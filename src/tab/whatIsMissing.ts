@@ -8,7 +8,7 @@ export function whatIsMissing(options: StartOptions): Missing[] {
   if (!options.page.secureContext) {
     missing.push({
       what: 'Secure origin',
-      effect: 'No WebCrypto, Web Locks, private files or durable storage here. Signatures are checked in JavaScript, which is slower; everything else works.',
+      effect: 'No WebCrypto, Web Locks, private files or durable storage here. The node checks signatures by itself; everything works.',
       remedy: 'Open the page by https:// or as http://localhost.'
     })
   }

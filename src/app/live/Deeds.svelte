@@ -13,11 +13,14 @@
   const view = $derived(session.node)
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const deeds = $derived(view.status ? lastDeeds(view.events, view.status, head) : [])
+  /** Ages are told to so many ms. They step with the node's news, which are painted anyway, and by themselves only where there is none. */
+  const AGE_STEP_MS = 10_000
+  const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)
 </script>
 
 {#if view.status}<p class="muted">{text.lead(view.status.name, hearers(nodes, view.peers))}</p>{/if}
 <ul aria-label={text.lately}>
-  {#each deeds as { seq, at, text: what } (seq)}<li><span class="muted small">{text.ago(clock.seconds - at)}</span> <span class="what">{what}</span></li>{/each}
+  {#each deeds as { seq, at, text: what } (seq)}<li><span class="muted small">{text.ago(now - at)}</span> <span class="what">{what}</span></li>{/each}
 </ul>
 
 <style>
