@@ -35,7 +35,7 @@ export function signatures(): Report {
   const warm = new VerificationCache()
   const ways: [what: string, run: () => void][] = [
     ['the rule, node:crypto says yes', () => checkAll(checks, fast, true)],
-    ['the rule without a fast verifier (noble, ZIP215)', () => checkAll(checks, null, true)],
+    ['the rule without a platform’s verifier (own WebAssembly)', () => checkAll(checks, null, true)],
     ['seen before (cache hit)', () => checkAll(checks, fast, true, warm)],
     ['forged: node:crypto says no, ZIP215 decides', () => checkAll(forged, fast, false)]
   ]
