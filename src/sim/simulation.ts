@@ -410,9 +410,6 @@ export class Simulation {
     if (this.#calm && input.type === 'tick') this.#checkTimer(node, effects)
     for (const effect of effects) this.#perform(node, effect)
     if (node.liar?.lies === true) this.#lie(node, node.liar)
-    // Word of who is here, and a vote that leads to nothing but its verdict, add to nothing that is counted there.
-    const isIdle = input.type === 'gossip' && effects.length === 1 && (input.message.kind === 'presence' || input.message.kind === 'vote')
-    if (isIdle) return effects
     this.checkers.bounded(node.index, node.core)
     if (this.isHonest(node) && !this.checkers.isRanked(node.index, node.core)) this.#checkRanks(node)
     return effects
