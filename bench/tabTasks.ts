@@ -1,17 +1,21 @@
-/** Whether the Live screen is held up when blocks land in a room of ten: one tab that somebody looks at, and nine servers on the same machine. */
+/**
+ * Whether the Live screen is held up when blocks land in a room of ten: one tab that somebody looks at, and nine servers on the same machine.
+ * First they take their share of its processors; then they give way, as nodes on other devices do.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { status, waitForStatus } from '../e2e/support/node'
 import { startServer } from '../e2e/support/server'
 import { duration, figure } from './report'
 import type { Report, Row } from './report'
+import { giveWay } from './threads'
 import { Windows } from './windows'
 
 const NODES = 10
 const BLOCK_INTERVAL_MS = 2000
 /** Until all of them vote: two epochs and more. */
 const PATIENCE_MS = 180_000
-const MEASURED_MS = 30_000
-const RUNS = 3
+/** Of each of the two: sixty blocks. */
+const MEASURED_MS = 120_000
 
 export async function tabTasks(): Promise<Report> {
   const first = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
@@ -29,14 +33,17 @@ export async function tabTasks(): Promise<Report> {
       return tasks
     })
     const taken = () => seen.evaluate(tasks => tasks.splice(0))
-    const rows: Row[] = []
-    while (rows.length < RUNS) {
+    const measure = async (what: string): Promise<Row> => {
+      await taken()
       const before = await status(page)
       await sleep(MEASURED_MS)
       const tasks = await taken()
       const blocks = (await status(page)).finalHeight - before.finalHeight
-      rows.push({ what: `${blocks} blocks`, absolute: tasks.map(ms => duration(ms)).join(', ') || 'none', ratio: figure(tasks.length / blocks) })
+      return { what: `${what}, ${blocks} blocks`, absolute: tasks.map(ms => duration(ms)).join(', ') || 'none', ratio: figure(tasks.length / blocks) }
     }
+    const rows = [await measure('the servers share the processors')]
+    for (const { pid } of servers) await giveWay(pid)
+    rows.push(await measure('the servers give way'))
     await page.evaluate('setTimeout(() => { for (const until = Date.now() + 80; Date.now() < until; ); })')
     await sleep(BLOCK_INTERVAL_MS)
     if ((await taken()).length === 0) throw new Error('a long task that was made on purpose went unseen: nothing measured here would mean anything')

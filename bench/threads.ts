@@ -1,5 +1,7 @@
-/** What the threads of a browser have run, as the kernel counts it. Empty where there is no /proc. */
-import { readdirSync, readFileSync } from 'node:fs'
+/** Threads as the kernel sees them: what those of a browser have run, which is empty where there is no /proc, and who goes first. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { constants, setPriority } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
 
 /** A process of a browser and its kind in Chromium's words: `browser`, `renderer`, `GPU`, … */
@@ -36,6 +38,19 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
     }
   }
   return times
+}
+
+/** Linux lets whoever is not root change the priority of one session in a tenth of a second. */
+const BETWEEN_SESSIONS_MS = 150
+
+/** From now on this process of ours runs only when nothing else wants a processor, as if it had a machine of its own. It must lead its own session. */
+export async function giveWay(pid: number): Promise<void> {
+  const last = constants.priority.PRIORITY_LOW
+  for (const thread of [pid, ...threadsOf(pid).map(Number)]) setPriority(thread, last)
+  // Linux shares time among sessions first, whatever the priorities of their threads are.
+  const session = `/proc/${pid}/autogroup`
+  if (existsSync(session)) writeFileSync(session, String(last))
+  await sleep(BETWEEN_SESSIONS_MS)
 }
 
 function threadsOf(pid: number): string[] {
