@@ -218,10 +218,15 @@ export default defineConfig({
     // No library here does anything by being looked at: what is only read, and never used, goes.
     rolldownOptions: {
       treeshake: { propertyReadSideEffects: false, unknownGlobalSideEffects: false },
-      // Whoever loads a part of the rules loads all of them: apart they would be packed worse.
+      // Whoever loads a part of the rules loads all of them: apart they would be packed worse. Witnesses are for light nodes and whoever answers them.
       output: {
         codeSplitting: {
-          groups: [{ name: 'rules', test: /\/src\/core\/(?:families|state|taste|light\/schema|proof\/branch|consensus\/(?:validatorSet|certificates))/ }]
+          groups: [
+            {
+              name: 'rules',
+              test: /\/src\/core\/(?:families|state\/(?!witness|packedWitness)|taste|light\/schema|proof\/branch|consensus\/(?:validatorSet|certificates))/
+            }
+          ]
         }
       }
     },
