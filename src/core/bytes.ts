@@ -24,8 +24,15 @@ const hexForms = new WeakMap<Uint8Array, string>()
  */
 export function hexOf(bytes: Uint8Array): string {
   let hex = hexForms.get(bytes)
-  if (hex === undefined) hexForms.set(bytes, (hex = bytesToHex(bytes)))
+  if (hex === undefined) hexForms.set(bytes, (hex = single(bytesToHex(bytes))))
   return hex
+}
+
+/** The same text. An engine keeps the name of a property once, so a map finds it by its address and compares no letters. */
+function single(text: string): string {
+  const named = Object.create(null) as Record<string, true>
+  named[text] = true
+  return Object.keys(named)[0]!
 }
 
 /** The inverse of `toHex`; upper case is understood too. @returns null for anything but an even number of hex digits */

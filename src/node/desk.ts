@@ -18,7 +18,7 @@ import type { Asked } from './outbox'
 import { PeerBook } from './peers/peerBook'
 import { RoomClock } from './peers/roomClock'
 import type { PeerId } from './ports'
-import { VoteTimes } from './peers/voteTimes'
+import { Roll, Times } from './peers/roll'
 
 /** Slots after which a validator that was not heard from counts as absent. */
 const ABSENT_AFTER_SLOTS = 5
@@ -33,9 +33,8 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
   readonly mempool: Mempool
   readonly peers = new PeerBook()
   /** When each agent was last heard from, this node's clock. */
-  readonly heard = new Map<string, number>()
-  readonly voteTimes = new VoteTimes()
-  readonly clock = new RoomClock()
+  readonly heard: Times
+  readonly clock: RoomClock
   /** The greatest height at which the disk refused a promise because this key may have given another one elsewhere (R6). */
   silentAt = 0
   /** The greatest height up to which the disk will refuse more of them: this key has been there. */
@@ -56,9 +55,12 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     readonly tree: BlockTree,
     readonly rounds: RankedRounds,
     public now: number,
-    limits?: MempoolLimits
+    limits?: MempoolLimits,
+    roll = new Roll()
   ) {
     super()
+    this.heard = new Times(roll)
+    this.clock = new RoomClock(roll)
     this.mempool = new Mempool(limits, () => seatHolders(tree.final.state!, rules.genesis))
     this.publicKey = signer.publicKey
     this.head = tree.final
@@ -116,12 +118,12 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
   }
 
   isPresent(publicKey: string, since: number): boolean {
-    return publicKey === hexOf(this.publicKey) ? this.maySpeak : (this.heard.get(publicKey) ?? -Infinity) >= since
+    return publicKey === hexOf(this.publicKey) ? this.maySpeak : this.heard.get(publicKey) >= since
   }
 
   /** Something that it signed at this time, of a clock about right, says that it was here then. */
   noteAlive(publicKey: string, time: number): void {
-    this.heard.set(publicKey, Math.max(this.heard.get(publicKey) ?? 0, Math.min(this.now, time)))
+    this.heard.set(publicKey, Math.max(this.heard.get(publicKey), Math.min(this.now, time)))
   }
 
   // ------------------------------------------------------------------------------------- outwards

@@ -61,7 +61,7 @@ import { StateSync } from './peers/stateSync'
 import type { StateSyncProgress } from './peers/stateSync'
 import { SpaceShow } from './turns/showSpace'
 import { Turns } from './turns/turns'
-import type { VoteTimes } from './peers/voteTimes'
+import type { Roll } from './peers/roll'
 
 /** How often a node that has a turn but may not use it yet looks again, ms. */
 const GATE_TICK_MS = 250
@@ -89,6 +89,7 @@ export interface NodeOptions extends CareOptions {
   /** For the simulator: other rules in the place of the real ones, a cheaper random function, results shared by all nodes of the process. */
   rounds?: typeof RankedRounds
   rules?: Partial<Pick<ChainRules, 'familyOf' | 'vrf' | 'executions' | 'transactions'>>
+  roll?: Roll
   /** Other bounds than the real ones, which the simulator seldom reaches. */
   limits?: { mempool?: MempoolLimits; orphans?: OrphanLimits }
 }
@@ -149,7 +150,7 @@ export class NodeCore {
     const taste = (header: Header): number => this.#critic.slotsFor(header) ?? options.taste?.(header) ?? 0
     const finalElsewhere = (height: number): boolean => desk.peers.furthest(height) > 0
     this.rounds = new Rounds(this.tree, { self: signer.publicKey, proposeFrom, taste, finalElsewhere }, now)
-    const desk = new Desk(this.rules, signer, this.tree, this.rounds, now, options.limits?.mempool)
+    const desk = new Desk(this.rules, signer, this.tree, this.rounds, now, options.limits?.mempool, options.roll)
     this.#desk = desk
     this.production = new Production(options.personality ?? null)
     this.#turns = new Turns(desk, this.production)
@@ -213,9 +214,6 @@ export class NodeCore {
   }
 
   /** What became of its turns. */
-  get voteTimes(): VoteTimes {
-    return this.#desk.voteTimes
-  }
   get claims(): ClaimLedger {
     return this.#turns.claims
   }
@@ -425,15 +423,9 @@ export class NodeCore {
     return transaction.kind === TX_REANCHOR ? this.#anchors.take(transaction, now) : this.#own.take(transaction)
   }
 
-  #takeVote(vote: Vote, now: number): Failure | null {
-    const failure = this.rounds.addVote(vote)
-    if (failure === null) this.#desk.voteTimes.note(vote, now)
-    return failure
-  }
-
   /** By gossip, so its voter is here. What a peer hands on when it is asked may be by somebody who has long gone. */
   #hearVote(vote: Vote, now: number): Failure | null {
-    const failure = this.#takeVote(vote, now)
+    const failure = this.rounds.addVote(vote, now)
     if (failure === null || failure.code === 'duplicate') this.#desk.heard.set(hexOf(vote.voter), now)
     this.#standing?.hearVote(vote)
     return failure
@@ -535,7 +527,7 @@ export class NodeCore {
       case 'roundsReply':
         for (const certificate of value.certificates) this.rounds.addCertificate(certificate)
         for (const announce of value.announces) this.#intake.takeAnnounce(announce, from, now)
-        for (const vote of value.votes) this.#takeVote(vote, now)
+        for (const vote of value.votes) this.rounds.addVote(vote, now)
         return
       case 'rangeReply':
         return this.#catchUp.takeRange(value, pending.from, from, now)

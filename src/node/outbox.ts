@@ -20,24 +20,26 @@ export interface Asked {
 export class Outbox<Own, Request extends Asked> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
-  #effects: (SharedEffect | Own)[] = []
+  /** Null: none. Most inputs have one effect, and a list that begins empty takes room for seventeen. */
+  #effects: (SharedEffect | Own)[] | null = null
 
   effect(effect: SharedEffect | Own): void {
-    this.#effects.push(effect)
+    if (this.#effects === null) this.#effects = [effect]
+    else this.#effects.push(effect)
   }
 
   publish<N extends GossipName>(topic: Topic, name: N, value: MessageOf<N>['value']): void {
-    this.#effects.push({ type: 'publish', topic, message: { kind: name, value } as MessageOf<N> })
+    this.effect({ type: 'publish', topic, message: { kind: name, value } as MessageOf<N> })
   }
 
   penalise(peer: PeerId, reason: string): void {
-    this.#effects.push({ type: 'penalise', peer, reason })
+    this.effect({ type: 'penalise', peer, reason })
   }
 
   /** All that was laid down since the last time. */
   takeEffects(): (SharedEffect | Own)[] {
-    const effects = this.#effects
-    this.#effects = []
+    const effects = this.#effects ?? []
+    this.#effects = null
     return effects
   }
 
@@ -52,7 +54,7 @@ export class Outbox<Own, Request extends Asked> {
     if (this.#requests.size >= MAX_REQUESTS) return null
     const id = this.#nextRequest++
     this.#requests.set(id, request)
-    this.#effects.push({ type: 'request', id, to: request.to, message: { kind: request.name, value } as MessageOf<RequestName> })
+    this.effect({ type: 'request', id, to: request.to, message: { kind: request.name, value } as MessageOf<RequestName> })
     return id
   }
 

@@ -16,7 +16,6 @@ import { memo } from '../core/memo'
 import { Block, HeartbeatPayload, ReanchorPayload, State, Transaction, VOTE_FINALISE, VOTE_NOTARISE } from '../core/schema'
 import type { Header } from '../core/schema'
 import { blockHash } from '../core/signing'
-import { joinState } from '../core/state/chunks'
 import { isAuthority } from '../core/state/rule'
 import { TX_HEARTBEAT, TX_REANCHOR } from '../core/state/transactions'
 import { LEAVING_RULES } from '../core/state/version'
@@ -28,6 +27,7 @@ import type { NodeCore } from '../node/nodeCore'
 import type { CommitBatch, Stored, StoredCertificate } from '../node/ports'
 import { restoreTree } from '../node/disk/restore'
 import { ExecutionMemo } from './executionMemo'
+import { joiningOnce } from './joinedStates'
 import { PromiseBook } from './promiseBook'
 import { restOfRows, restsAt } from '../core/consensus/rest'
 import type { Rest } from '../core/consensus/rest'
@@ -356,9 +356,9 @@ export class Checkers {
     if (reference == null) return
     const parts = new Map(chunks.map(({ root, bytes }) => [root, bytes]))
     for (const root of snapshot.chunkRoots) if (!parts.has(root)) parts.set(root, store.chunk(root) ?? new Uint8Array(0))
-    const joined = joinState(snapshot.manifest, reference.root, parts, new StateIndex())
+    const joined = this.#join(snapshot.manifest, reference.root, parts, new StateIndex())
     if (!joined.ok) throw new Violation('S8', `node ${node}: its snapshot of ${snapshot.height} is not whole: ${joined.code} ${joined.detail}`)
-    if (!equalBytes(joined.value.encode(), reference.encode()))
+    if (!equalBytes(this.#bytesOf(joined.value), this.#bytesOf(reference)))
       throw new Violation('S8', `node ${node}: its snapshot of ${snapshot.height} is not what a replay gives`)
   }
 
@@ -366,12 +366,13 @@ export class Checkers {
    * Executions of `checkStored`, apart from everybody else's: disks that hold the same block on the same parent are replayed once.
    */
   readonly #replays = new ExecutionMemo(false)
+  readonly #join = joiningOnce()
   readonly #bytesOf = memo((state: WorldState) => state.encode())
 
   /** S8, second half: who starts from what a node has stored stands where a replay from genesis stands. For the end of a run. */
   checkStored(node: number, stored: Stored | null): void {
     if (stored === null) return
-    const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored)
+    const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored, { block: blockIn, state: this.#join })
     const reference = this.#chain[final.height]
     if (final.hash !== reference?.hash) throw new Violation('S8', `node ${node}: a start from its disk leads to another block at ${final.height}`)
     if (reference.state !== null && (final.state === null || !equalBytes(this.#bytesOf(final.state), this.#bytesOf(reference.state))))

@@ -2,6 +2,9 @@
  * Carries what nodes say to each other: gossip, requests and replies, through ingress into the core. It plans arrivals on the simulated network and judges each
  * message once, whoever reads it.
  */
+import { equalBytes } from '../core/bytes'
+import type { SignatureCheck } from '../core/crypto/ed25519'
+import { GenerationMap } from '../core/crypto/generationMap'
 import type { SyncVerifier } from '../core/crypto/verifier'
 import { assert, fail, ok } from '../core/result'
 import { messageBytes } from '../core/wire'
@@ -28,12 +31,18 @@ import type { SimNode } from './simNode'
 /** A request without an answer fails after this long. */
 const REQUEST_TIMEOUT_MS = 3000
 
+/** Signatures that are known by sight: those of two heights of a hundred nodes. */
+const MAX_HELD_SIGNATURES = 4096
+
 /** What is planned for a message under way. */
 export type Delivery =
-  | { kind: 'gossip'; from: number; to: number; message: SharedMessage }
+  /** The same for all whom it is planned for. */
+  | { kind: 'gossip'; from: number; message: SharedMessage }
   | { kind: 'request'; from: number; to: number; life: number; id: number; asked: Readable<RequestName> }
   /** `answer` null: the request has timed out. */
   | { kind: 'reply'; from: number; to: number; life: number; id: number; answer: Readable<ReplyName> | null }
+
+type Gossip = Extract<Delivery, { kind: 'gossip' }>
 
 /** What the courier needs of the simulation. */
 export interface CourierHost {
@@ -43,7 +52,8 @@ export interface CourierHost {
   readonly observer: SentObserver
   readonly hands: Hands | null
   readonly platform: { readonly shareMessages?: boolean }
-  plan(at: number, delivery: Delivery): void
+  /** @param to of gossip */
+  plan(at: number, delivery: Delivery, to?: number): void
   /** An honest node says this. */
   said(node: SimNode, message: MessageOf<GossipName>): void
   /** @param word what of the input goes into the log's hash besides its kind */
@@ -97,6 +107,8 @@ export class Courier {
   /** Peer id of each node. */
   readonly #names: readonly PeerId[]
   readonly #proven: Proven = new WeakSet()
+  /** By the signature as an object. */
+  readonly #held = new GenerationMap<Uint8Array, SignatureCheck>(MAX_HELD_SIGNATURES)
 
   constructor(
     readonly networkId: Uint8Array,
@@ -116,14 +128,16 @@ export class Courier {
     const { decoded } = message.reading
     assert(decoded.ok, 'an honest node says what can be read')
     this.host.said(node, decoded.value)
-    for (let to = 0; to < this.host.nodes.length; to++) if (to !== node.index) this.#send(node.index, to, message)
+    const { nodes, now } = this.host
+    const gossip = { kind: 'gossip', from: node.index, message } as const
+    for (let to = 0; to < nodes.length; to++) if (to !== node.index) this.#send(gossip, to, now)
   }
 
   /** What a liar says, in its own time. */
   sayAll(node: SimNode, said: readonly Said[]): void {
-    for (const { topic, bytes, to, afterMs } of said) {
-      const message = this.pool.of(topic, bytes)
-      for (const receiver of to) this.#send(node.index, receiver, message, afterMs)
+    for (const { topic, bytes, to, afterMs = 0 } of said) {
+      const gossip = { kind: 'gossip', from: node.index, message: this.pool.of(topic, bytes) } as const
+      for (const receiver of to) this.#send(gossip, receiver, this.host.now + afterMs)
     }
   }
 
@@ -137,7 +151,7 @@ export class Courier {
       if (arriveAt === LOST || arriveAt >= dueAt(message, to)) continue
       this.messages++
       message.due?.set(to, arriveAt)
-      this.host.plan(arriveAt, { kind: 'gossip', from: node.index, to, message })
+      this.host.plan(arriveAt, { kind: 'gossip', from: node.index, message }, to)
     }
   }
 
@@ -151,7 +165,7 @@ export class Courier {
   }
 
   /** As `#send`, with somebody's hands on it. */
-  #sendByHand(hands: Hands, from: number, to: number, message: SharedMessage, afterMs: number): void {
+  #sendByHand(hands: Hands, from: number, to: number, message: SharedMessage, sentAt: number): void {
     const { now, nodes, scenario } = this.host
     const touched = hands.touch(from, to, message, now)
     const carried = touched.changed === null ? message : this.pool.of(message.topic, touched.changed)
@@ -159,12 +173,12 @@ export class Courier {
     for (let copy = 0; copy < copies; copy++) {
       this.messages++
       const isLost = touched.isSilenced || (touched.isLost && copy === 0)
-      const way = nodes[to]!.online && !isLost ? this.network.arrival(from, to, now + afterMs, touched.random) : LOST
+      const way = nodes[to]!.online && !isLost ? this.network.arrival(from, to, sentAt, touched.random) : LOST
       const arriveAt = way === LOST ? LOST : way + touched.lateMs
       touched.sent(arriveAt)
       if (arriveAt === LOST) continue
       if (scenario.handsOn) (carried.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(carried, to)))
-      this.host.plan(arriveAt, { kind: 'gossip', from, to, message: carried })
+      this.host.plan(arriveAt, { kind: 'gossip', from, message: carried }, to)
     }
   }
 
@@ -174,17 +188,18 @@ export class Courier {
     return this.network.arrival(from, to, now, hands?.lot(from, to, now))
   }
 
-  #send(from: number, to: number, message: SharedMessage, afterMs = 0): void {
+  #send(gossip: Gossip, to: number, sentAt: number): void {
+    const { from, message } = gossip
     const { hands } = this.host
-    if (hands !== null) return this.#sendByHand(hands, from, to, message, afterMs)
+    if (hands !== null) return this.#sendByHand(hands, from, to, message, sentAt)
     this.messages++
     const online = this.host.nodes[to]!.online
     for (let copies = this.network.doubles() ? 2 : 1; copies > 0; copies--) {
-      const arriveAt = online ? this.network.arrival(from, to, this.host.now + afterMs) : LOST
+      const arriveAt = online ? this.network.arrival(from, to, sentAt) : LOST
       if (this.host.observer.sent !== undefined) this.#showSent(from, to, message, arriveAt)
       if (arriveAt === LOST) continue
       if (this.host.scenario.handsOn) (message.due ??= new Map<number, number>()).set(to, Math.min(arriveAt, dueAt(message, to)))
-      this.host.plan(arriveAt, { kind: 'gossip', from, to, message })
+      this.host.plan(arriveAt, gossip, to)
     }
   }
 
@@ -201,11 +216,11 @@ export class Courier {
   }
 
   /** A gossip message has arrived. */
-  deliverGossip(event: Extract<Delivery, { kind: 'gossip' }>): void {
-    const { from, to, message } = event
+  deliverGossip(event: Gossip, to: number, now: number): void {
+    const { from, message } = event
     const node = this.host.nodes[to]!
-    if (!awake(node, this.host.now)) {
-      if (node.online) this.host.plan(node.frozenUntil, event)
+    if (!awake(node, now)) {
+      if (node.online) this.host.plan(node.frozenUntil, event, to)
       return
     }
     this.deliveries++
@@ -214,8 +229,8 @@ export class Courier {
       this.#names[from]!,
       message.topic,
       message.bytes,
-      message.id,
-      node.clock.at(this.host.now),
+      message,
+      node.clock.at(now),
       this.#shares ? message.reading : undefined
     )
     if (isRefusal(opened)) return this.countRefusal(opened.code)
@@ -231,10 +246,19 @@ export class Courier {
   #admit<N extends Message['kind']>(node: SimNode, opened: Opened<N>, reading?: Readable<N>): Verified<MessageOf<N>> | Refusal {
     const message = node.ingress.admit(
       opened,
-      opened.checks.map(check => this.verifier.verify(check))
+      opened.checks.map(check => this.#holds(check))
     )
     if (reading instanceof Handed && reading.opened === opened && !isRefusal(message)) reading.admitted()
     return message
+  }
+
+  /** A hundred blocks bring a certificate each, of the very signatures that came as votes: to compare is cheaper than to name them for the verifier's cache. */
+  #holds(check: SignatureCheck): boolean {
+    const known = this.#held.get(check.signature)
+    if (known !== undefined && equalBytes(known.publicKey, check.publicKey) && equalBytes(known.message, check.message)) return true
+    const holds = this.verifier.verify(check)
+    if (holds && this.#shares) this.#held.set(check.signature, check)
+    return holds
   }
 
   countRefusal(code: string): void {

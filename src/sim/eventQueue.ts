@@ -5,27 +5,33 @@
  * the same however much is planned. What lies further ahead waits in a heap and moves to the wheel when its time comes into sight.
  */
 
-/** Milliseconds that the wheel covers: longer than any delay of a message but a clogged one's. */
+/** Milliseconds that the wheel covers: longer than any delay of a message but a clogged one's. A power of two. */
 const WHEEL_MS = 8192
+
+const slotOf = (at: number): number => at & (WHEEL_MS - 1)
 
 interface Planned<E> {
   at: number
   seq: number
   event: E
+  node: number
 }
 
 /** Times never run backwards: what is planned for before the newest event taken out happens now. */
 export class EventQueue<E> {
-  readonly #wheel: E[][] = Array.from({ length: WHEEL_MS }, () => [])
+  /** The node that the newest event taken out was planned for. One message goes to a hundred, and is one event for all of them. */
+  node = 0
+  /** In each slot events and their nodes by turns. */
+  readonly #wheel: ((E | number)[] | null)[] = Array.from({ length: WHEEL_MS }, () => null)
   readonly #far: Planned<E>[] = []
   /** Time of the newest event taken out; the wheel holds [#base, #base + WHEEL_MS). */
-  #base: number
-  /** How many events of #base's slot have been taken out. */
+  #base = 0
+  /** How much of #base's slot has been taken out. */
   #taken = 0
   #near = 0
   #seq = 0
-  /** Time of the next event, or null: look for it. */
-  #next: number | null = Infinity
+  /** Time of the next event, or NaN: look for it. */
+  #next = Infinity
 
   /** @param start no event is earlier, ms */
   constructor(start = 0) {
@@ -38,17 +44,21 @@ export class EventQueue<E> {
 
   /** Time of the next event; Infinity when there is none. */
   get nextAt(): number {
-    return (this.#next ??= this.#look())
+    if (Number.isNaN(this.#next)) this.#next = this.#look()
+    return this.#next
   }
 
   /** @param time finite, ms; a fraction is rounded up */
-  push(time: number, event: E): void {
+  push(time: number, event: E, node = 0): void {
     const at = Math.max(this.#base, Math.ceil(time))
-    if (at < this.#base + WHEEL_MS) {
-      this.#wheel[at % WHEEL_MS]!.push(event)
-      this.#near++
-    } else this.#pushFar({ at, seq: this.#seq++, event })
-    if (this.#next !== null && at < this.#next) this.#next = at
+    if (at < this.#base + WHEEL_MS) this.#pushNear(at, event, node)
+    else this.#pushFar({ at, seq: this.#seq++, event, node })
+    if (at < this.#next) this.#next = at
+  }
+
+  #pushNear(at: number, event: E, node: number): void {
+    ;(this.#wheel[slotOf(at)] ??= []).push(event, node)
+    this.#near++
   }
 
   /** The next event, whose time is `nextAt` before the call; undefined when there is none. */
@@ -56,20 +66,21 @@ export class EventQueue<E> {
     const at = this.nextAt
     if (at === Infinity) return undefined
     if (at > this.#base) this.#advance(at)
-    const slot = this.#wheel[at % WHEEL_MS]!
-    const event = slot[this.#taken++]!
+    const slot = this.#wheel[slotOf(at)]!
+    const event = slot[this.#taken++] as E
+    this.node = slot[this.#taken++] as number
     this.#near--
     if (this.#taken === slot.length) {
-      slot.length = 0
+      this.#wheel[slotOf(at)] = null
       this.#taken = 0
-      this.#next = null
+      this.#next = NaN
     }
     return event
   }
 
   #look(): number {
     if (this.#near === 0) return this.#far[0]?.at ?? Infinity
-    for (let at = this.#base; ; at++) if (this.#wheel[at % WHEEL_MS]!.length > 0) return at
+    for (let at = this.#base; ; at++) if (this.#wheel[slotOf(at)] !== null) return at
   }
 
   /** Far events that have come into sight go first into their slots: whoever is planned for the same time from now on was planned later. */
@@ -77,8 +88,7 @@ export class EventQueue<E> {
     this.#base = at
     while (this.#far.length > 0 && this.#far[0]!.at < at + WHEEL_MS) {
       const planned = this.#popFar()
-      this.#wheel[planned.at % WHEEL_MS]!.push(planned.event)
-      this.#near++
+      this.#pushNear(planned.at, planned.event, planned.node)
     }
   }
 

@@ -1,6 +1,6 @@
 /** What the explorer is run on: small cases of the real rules, and deliberate bugs that it must find. */
 import { toHex } from '../core/bytes'
-import { makeCertificate } from '../core/consensus/certificates'
+import { certificateOf } from '../core/consensus/certificates'
 import { RankedRounds } from '../core/consensus/rankedRounds'
 import { VOTE_FINALISE } from '../core/schema'
 import type { Vote } from '../core/schema'
@@ -34,7 +34,7 @@ class HalfIsEnough extends RankedRounds {
     const hash = toHex(vote.hash)
     const votes = (vote.kind === VOTE_FINALISE ? record?.finalise : record?.notarise)?.get(hash)
     if (record === undefined || votes?.size !== QUORUM - 1 || vote.height <= this.tree.final.height) return failure
-    const certificate = makeCertificate(vote.kind, vote.height, vote.hash, votes)
+    const certificate = certificateOf(vote.kind, vote.height, vote.hash, votes.inOrder())
     if (vote.kind === VOTE_FINALISE) record.finalisation ??= certificate
     else if (!record.notarisations.has(hash)) record.notarisations.set(hash, certificate)
     this.touch()

@@ -14,6 +14,7 @@ export type Proven = WeakSet<object>
 
 export class Handed<N extends Message['kind']> implements Readable<N> {
   readonly size: number
+  readonly decoded: Result<MessageOf<N>>
   #opened: Opened<N> | Refusal | null = null
   /** Parts that nobody had looked at when the message was opened. */
   #unproven: object[] = []
@@ -24,15 +25,12 @@ export class Handed<N extends Message['kind']> implements Readable<N> {
     readonly proven: Proven
   ) {
     this.size = messageSize(message)
+    // As the codec would have it; the byte that names the kind does not count.
+    this.decoded = this.size - 1 > MESSAGES[message.kind].maxBytes ? fail('too-large', `${this.size} bytes`) : ok(message)
   }
 
   get bytes(): Uint8Array {
     return messageBytes(this.message)
-  }
-
-  /** As the codec would have it; the byte that names the kind does not count. */
-  get decoded(): Result<MessageOf<N>> {
-    return this.size - 1 > MESSAGES[this.message.kind].maxBytes ? fail('too-large', `${this.size} bytes`) : ok(this.message)
   }
 
   get opened(): Opened<N> | Refusal {

@@ -65,7 +65,9 @@ class TallyOverHashes extends RankedRounds {
     const set = this.setAt(vote.height)
     if (record === undefined || set === null || vote.height <= this.tree.final.height) return failure
     const finalises = vote.kind === VOTE_FINALISE
-    const all = new Map([...(finalises ? record.finalise : record.notarise).values()].flatMap(votes => [...votes]))
+    const all = new Map(
+      [...(finalises ? record.finalise : record.notarise).values()].flatMap(({ votes }) => votes.map(each => [toHex(each.voter), each] as const))
+    )
     if (
       !isQuorum(
         [...all.keys()].reduce((sum, voter) => sum + (set.weights.get(voter) ?? 0), 0),

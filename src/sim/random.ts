@@ -22,10 +22,11 @@ export const streams = {
 
 /** One stream. */
 export class Random {
-  #a: number
-  #b: number
-  #c: number
-  #d: number
+  // Numbers from the beginning: a field that has been undefined gets a new box for every large one.
+  #a = 0
+  #b = 0
+  #c = 0
+  #d = 0
 
   /** @param stream number of the purpose, 1 unless told */
   constructor(seed: number, stream = 1) {

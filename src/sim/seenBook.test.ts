@@ -8,11 +8,16 @@ it('each node remembers and forgets as by a map of its own, and starts with noth
   const book = new SeenBook(3, 8)
   const start = node => [book.open(node), new GenerationMap(8)]
   const nodes = [0, 1, 2].map(start)
+  const messages = new Map()
   for (let step = 0; step < 5000; step++) {
     const [node, id] = [random.below(3), String(random.below(16))]
     if (random.chance(10)) nodes[node] = start(node)
     const [shared, own] = nodes[node]
-    expect(shared.get(id)).toBe(own.get(id))
-    if (random.chance(700)) for (const seen of nodes[node]) seen.set(id, true)
+    // The same bytes come as one object for a while, and then as another.
+    if (!messages.has(id) || random.chance(100)) messages.set(id, { id, marks: null })
+    expect(shared.get(messages.get(id))).toBe(own.get(id))
+    if (random.chance(300)) continue
+    shared.set(messages.get(id), true)
+    own.set(id, true)
   }
 })

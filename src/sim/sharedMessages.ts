@@ -9,11 +9,12 @@ import type { Readable, Refusal } from '../node/peers/ingress'
 import type { GossipName, Verified } from '../node/messages'
 import type { MessageOf } from '../core/wire'
 import type { Topic } from '../node/ports'
+import type { Seeable } from './seenBook'
 
 /** Messages remembered besides those under way: some heights of a hundred nodes. */
 const MAX_POOLED_MESSAGES = 4096
 
-export interface SharedMessage {
+export interface SharedMessage extends Seeable {
   readonly topic: Topic
   readonly bytes: Uint8Array
   /** `messageId` of the bytes. */
@@ -51,7 +52,8 @@ export class MessagePool {
         word: Number.parseInt(id.slice(0, 8), 16),
         reading: reading ?? readGossip(this.networkId, topic, bytes),
         admitted: null,
-        due: null
+        due: null,
+        marks: null
       }
       this.#messages.set(key, message)
     }

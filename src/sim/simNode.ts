@@ -8,16 +8,18 @@ import { Genesis } from '../core/schema'
 import { PERSONALITIES } from '../core/taste/personalities'
 import type { Personality } from '../core/taste/personalities'
 import { Ingress } from '../node/peers/ingress'
-import type { SeenIds } from '../node/peers/ingress'
+import type { Roll } from '../node/peers/roll'
 import type { RequestName } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
 import { StandingOrder } from '../node/rest/standingOrder'
+import type { BucketTable } from './bucketTable'
 import type { SimClock } from './clock'
 import { liarOf } from './liars/createLiar'
 import type { Cabal, Liar } from './liars/liar'
 import type { Random } from './random'
 import type { LiarKind, Scenario } from './scenario'
-import type { SeenBook } from './seenBook'
+import { seenAlone } from './seenBook'
+import type { Seeable, SeenBook } from './seenBook'
 import { SimStore } from './storage'
 
 export interface SimNode {
@@ -25,7 +27,7 @@ export interface SimNode {
   name: string
   signer: Signer
   core: NodeCore
-  ingress: Ingress
+  ingress: Ingress<Seeable>
   store: SimStore
   liar: Liar | null
   clock: SimClock
@@ -53,6 +55,8 @@ export interface NodeFrame {
   cabal: Cabal
   /** Left out: each node keeps its own. */
   seen?: SeenBook
+  buckets: BucketTable
+  roll: Roll
 }
 
 /** @param lie null for an honest node. @param now virtual time */
@@ -65,7 +69,7 @@ export function createNode(frame: NodeFrame, index: number, signer: Signer, cloc
     name: nameAt(index),
     signer,
     core,
-    ingress: ingressFor(core, frame.seen?.open(index)),
+    ingress: ingressFor(frame, index, core),
     store,
     liar: lie === null ? null : makeLiar(frame, lie, index, signer, core),
     clock,
@@ -86,13 +90,13 @@ export const personalityAt = (index: number): Personality => PERSONALITIES[index
 export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
   node.online = true
   node.core = openCore(frame, node.index, node.signer, node.store, node.clock.at(now))
-  node.ingress = ingressFor(node.core, frame.seen?.open(node.index))
+  node.ingress = ingressFor(frame, node.index, node.core)
   node.wakeAt = Infinity
   if (node.liar !== null) node.liar.core = node.core
 }
 
 function openCore(
-  { scenario: { anchorAfterMs, renewsRules, taste, mutant, visitors }, rules }: NodeFrame,
+  { scenario: { anchorAfterMs, renewsRules, taste, mutant, visitors }, rules, roll }: NodeFrame,
   index: number,
   signer: Signer,
   store: SimStore,
@@ -112,6 +116,7 @@ function openCore(
       role: (visitors ? index === 0 : index % 2 === 0) ? 'archive' : 'full',
       rounds: mutant?.rounds,
       rules: { ...rules, ...mutant?.rules?.(rules) },
+      roll,
       limits: mutant?.limits,
       anchorAfterMs,
       renewsRules,
@@ -124,7 +129,7 @@ function openCore(
   return opened.value
 }
 
-function ingressFor(core: NodeCore, seen?: SeenIds): Ingress {
+function ingressFor({ seen, buckets }: NodeFrame, index: number, core: NodeCore): Ingress<Seeable> {
   return new Ingress(
     {
       networkId: core.networkId,
@@ -132,7 +137,8 @@ function ingressFor(core: NodeCore, seen?: SeenIds): Ingress {
       setAt: height => core.rounds.setAt(height),
       isAgent: publicKey => core.agent(publicKey) !== null
     },
-    seen
+    seen?.open(index) ?? seenAlone(),
+    buckets.open(index)
   )
 }
 

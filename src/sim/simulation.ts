@@ -20,9 +20,11 @@ import type { Genesis } from '../core/schema'
 import { networkIdOf } from '../core/signing'
 import type { WorldState } from '../core/state/worldState'
 import type { CoreEvent, Effect, Input, Intent } from '../node/messages'
+import { Roll } from '../node/peers/roll'
 import { transferOf } from '../node/wishes/payloads'
 import type { ProducerConfig } from '../agent/config/config'
 import type { Result } from '../core/result'
+import { BucketTable } from './bucketTable'
 import { Checkers } from './checkers'
 import { SimClock } from './clock'
 import { Courier } from './courier'
@@ -218,6 +220,8 @@ export class Simulation {
       rules: { ...this.rules, executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes), transactions: sharedChecks() },
       // Of hundreds of visitors few are here at once.
       seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenBook(nodes),
+      buckets: new BucketTable(nodes),
+      roll: new Roll(),
       lies: new Random(seed, streams.liars),
       cabal: {
         signers: signers.filter((signer, i) => lies.has(i) && signers.indexOf(signer) === i),
@@ -355,7 +359,7 @@ export class Simulation {
   #happen(event: SimEvent): void {
     switch (event.kind) {
       case 'gossip':
-        return this.#courier.deliverGossip(event)
+        return this.#courier.deliverGossip(event, this.#queue.node, this.now)
       case 'tick':
         return this.#tick(event.node, event.life)
       case 'request':
@@ -619,7 +623,7 @@ export class Simulation {
         return now()
       },
       said: (node, message) => this.#check(() => this.checkers.said(node.index, node.core.publicKey, message)),
-      plan: (at, delivery) => this.#queue.push(at, delivery),
+      plan: (at, delivery, to) => this.#queue.push(at, delivery, to),
       input: (node, input, word) => this.#input(node, input, word)
     }
   }

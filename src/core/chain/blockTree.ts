@@ -48,6 +48,9 @@ function isWorse(a: Standing, b: Standing): boolean {
 export class BlockTree {
   readonly #blocks = new Map<string, BlockEntry>()
   readonly #byHeight = new Map<number, BlockEntry[]>()
+  /** Above the final block, in the order of arrival. */
+  readonly #open = new Set<BlockEntry>()
+  /** The same by height and maker. */
   readonly #byMaker = new Map<number, Map<string, BlockEntry[]>>()
   /** The states of blocks that are or were here. */
   readonly states = new StateCache()
@@ -78,7 +81,7 @@ export class BlockTree {
     return this.#byHeight.get(height) ?? NOBODY
   }
 
-  /** Those of one height and proposer, in the order of arrival. */
+  /** Those of one proposer at a height that is not final, in the order of arrival. */
   madeBy({ height, proposer }: Pick<Header, 'height' | 'proposer'>): readonly BlockEntry[] {
     return this.#byMaker.get(height)?.get(hexOf(proposer)) ?? NOBODY
   }
@@ -201,10 +204,13 @@ export class BlockTree {
 
   #insert(entry: BlockEntry): void {
     this.#blocks.set(entry.hash, entry)
-    this.#setMadeBy(entry.header, this.madeBy(entry.header).concat(entry))
     const siblings = this.#byHeight.get(entry.height)
     if (siblings === undefined) this.#byHeight.set(entry.height, [entry])
     else siblings.push(entry)
+    if (entry === this.#final) return
+    this.#open.add(entry)
+    const others = this.madeBy(entry.header)
+    this.#setMadeBy(entry.header, others.length === 0 ? [entry] : [...others, entry])
   }
 
   /**
@@ -271,12 +277,9 @@ export class BlockTree {
     const finals = this.path(this.#final, to)
     assert(finals.length > 0, 'finality moves forward along one branch')
     this.#final = to
-    const onChain = new Set(finals.map(entry => entry.hash))
-    const stale: BlockEntry[] = []
-    for (const entry of [...this.#blocks.values()]) {
-      if (entry.height > to.height ? this.isAncestor(to, entry) : onChain.has(entry.hash) || entry.height < finals[0]!.height) continue
-      stale.push(entry)
-    }
+    const stale = [...this.#open].filter(entry => (entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)))
+    for (const entry of this.#open) if (entry.height <= to.height) this.#open.delete(entry)
+    for (const { height } of finals) this.#byMaker.delete(height)
     // Stale blocks at final heights stay in the tree for the eye; those above the final block can never be built upon.
     for (const entry of stale) if (entry.height > to.height) this.#remove(entry)
     this.#forgetBelow(to.height - KEPT_FINAL_BLOCKS)
@@ -286,7 +289,8 @@ export class BlockTree {
   /** S2: a state that was fetched takes the place of everything here: the tree begins anew at its block, which is final and above all that was. @returns what was unfinalised, without the root where it was known as a block */
   reroot(root: BlockEntry): BlockEntry[] {
     assert(root.state !== null && root.height > this.#final.height, 'the new root has a state and moves finality forward')
-    const dropped = [...this.#blocks.values()].filter(({ height, hash }) => height > this.#final.height && hash !== root.hash)
+    const dropped = [...this.#open].filter(({ hash }) => hash !== root.hash)
+    this.#open.clear()
     this.#blocks.clear()
     this.#byHeight.clear()
     this.#byMaker.clear()
@@ -301,12 +305,12 @@ export class BlockTree {
       if (at >= height) continue
       for (const { hash } of entries) this.#blocks.delete(hash)
       this.#byHeight.delete(at)
-      this.#byMaker.delete(at)
     }
   }
 
   #remove(entry: BlockEntry): void {
     this.#blocks.delete(entry.hash)
+    this.#open.delete(entry)
     this.#setMadeBy(
       entry.header,
       this.madeBy(entry.header).filter(other => other !== entry)

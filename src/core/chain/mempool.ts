@@ -44,10 +44,12 @@ export interface MempoolLimits {
 }
 
 const NOBODY: ReadonlySet<string> = new Set()
+const NOTHING: readonly Waiting[] = []
 
 export class Mempool {
   readonly #byId = new Map<string, Waiting>()
-  readonly #bySender = new Map<string, Map<number, string>>()
+  /** Oldest first. */
+  readonly #bySender = new Map<string, readonly Waiting[]>()
   #ordered: Waiting[] | null = null
   #capacity: number
   /** Null: to be counted anew. */
@@ -77,7 +79,7 @@ export class Mempool {
 
   /** Most transactions that wait of one sender. */
   get largestShare(): number {
-    return (this.#largestShare ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ size }) => size)))
+    return (this.#largestShare ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ length }) => length)))
   }
 
   get size(): number {
@@ -93,17 +95,16 @@ export class Mempool {
     const entry = waiting(transaction)
     const { id, sender } = entry
     if (this.#byId.has(id)) return fail('duplicate')
-    const nonces = this.#bySender.get(sender) ?? new Map<number, string>()
-    const rivalId = nonces.get(transaction.nonce)
-    const rival = rivalId === undefined ? undefined : this.#byId.get(rivalId)
+    const others = this.#lineOf(sender)
+    const rival = others.find(other => other.transaction.nonce === transaction.nonce)
     if (rival !== undefined && rival.feeRate >= entry.feeRate) return fail('nonce-taken', 'another transaction with this nonce pays as much')
-    if (rival === undefined && nonces.size >= this.limits.perSender) return fail('mempool-sender-full')
+    if (rival === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
     if (rival === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
     if (rival !== undefined) this.remove(rival.id)
     this.#byId.set(id, entry)
-    nonces.set(transaction.nonce, id)
-    this.#bySender.set(sender, nonces)
-    if (this.#largestShare !== null) this.#largestShare = Math.max(this.#largestShare, nonces.size)
+    const line = this.#bySender.has(sender) ? [...this.#lineOf(sender), entry] : [entry]
+    this.#bySender.set(sender, line)
+    if (this.#largestShare !== null) this.#largestShare = Math.max(this.#largestShare, line.length)
     this.#ordered = null
     return null
   }
@@ -112,9 +113,13 @@ export class Mempool {
     const entry = this.#byId.get(id)
     if (entry === undefined) return
     this.#byId.delete(id)
-    const nonces = this.#bySender.get(entry.sender)
-    nonces?.delete(entry.transaction.nonce)
-    if (nonces?.size === 0) this.#bySender.delete(entry.sender)
+    const line = this.#lineOf(entry.sender)
+    if (line.length === 1) this.#bySender.delete(entry.sender)
+    else
+      this.#bySender.set(
+        entry.sender,
+        line.filter(other => other !== entry)
+      )
     this.#largestShare = null
     this.#ordered = null
   }
@@ -135,15 +140,18 @@ export class Mempool {
 
   /** The next free nonce of a sender whose nonce on chain is `onChain`. */
   nextNonce(sender: Uint8Array, onChain: number): number {
-    const nonces = this.#bySender.get(hexOf(sender))
+    const taken = new Set(this.of(sender).map(({ nonce }) => nonce))
     let nonce = onChain
-    while (nonces?.has(nonce)) nonce++
+    while (taken.has(nonce)) nonce++
     return nonce
   }
 
   of(sender: Uint8Array): Transaction[] {
-    const nonces = this.#bySender.get(hexOf(sender))
-    return nonces === undefined ? [] : [...nonces.values()].map(id => this.#byId.get(id)!.transaction)
+    return this.#lineOf(hexOf(sender)).map(entry => entry.transaction)
+  }
+
+  #lineOf(sender: string): readonly Waiting[] {
+    return this.#bySender.get(sender) ?? NOTHING
   }
 
   /** Drops what can never be included any more. */
@@ -156,7 +164,7 @@ export class Mempool {
    * @param more transactions of this sender beside those that wait
    */
   #hasPart(sender: string, members: ReadonlySet<string>, more = 0): boolean {
-    return members.has(sender) && (this.#bySender.get(sender)?.size ?? 0) + more <= Math.max(1, Math.floor(this.#capacity / members.size))
+    return members.has(sender) && this.#lineOf(sender).length + more <= Math.max(1, Math.floor(this.#capacity / members.size))
   }
 
   /** The worst-paying of those that are nobody's part. */

@@ -83,7 +83,7 @@ describe('S3: a certificate holds distinct members of the set of its height', ()
 describe('tally of one height', () => {
   const set = setOf(4)
   const count = (record: RoundRecord, signer: number, fill: number, kind = VOTE_NOTARISE, isKnown = false) =>
-    record.count(voteFor(network, signers[signer]!, block(fill), kind), set, isKnown)
+    record.count(voteFor(network, signers[signer]!, block(fill), kind), set, { get: () => (isKnown ? {} : undefined) }, 0)
 
   it('votes for other hashes do not count (F-13, M046): four votes, two and two, are no quorum', () => {
     const record = new RoundRecord(1)
@@ -147,7 +147,8 @@ describe('tally of one height', () => {
           signature: new Uint8Array(64)
         },
         large,
-        false
+        new Map(),
+        0
       )
     const record = new RoundRecord(1)
     for (let liar = 0; liar < 21; liar++) for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) cast(liar, 1000 + liar * MAX_HASHES_PER_VOTER + i)

@@ -54,15 +54,16 @@ export function checkCertificate(certificate: Certificate, set: ValidatorSet): F
   return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is no quorum`)
 }
 
-const membersInOrder = memo(({ weights }: ValidatorSet) => [...weights.keys()].sort())
+export const byVoter = (votes: Iterable<Vote>): Vote[] => [...votes].sort((a, b) => compareBytes(a.voter, b.voter))
+
 const entryOf = memo(({ voter, signature }: Vote) => ({ voter, signature }))
 
-/** @param votes of members, by voter hex, a quorum of them @param set theirs, which saves sorting them */
-export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>, set?: ValidatorSet): Certificate {
-  const signatures: Certificate['signatures'] = []
-  for (const voter of set === undefined ? [...votes.keys()].sort() : membersInOrder(set)) {
-    const vote = votes.get(voter)
-    if (vote !== undefined) signatures.push(entryOf(vote))
-  }
-  return signatures.length === votes.size ? { kind, height, hash, signatures } : makeCertificate(kind, height, hash, votes)
+/** @param votes of members, by ascending voter, a quorum of them */
+export function certificateOf(kind: number, height: number, hash: Uint8Array, votes: readonly Vote[]): Certificate {
+  return { kind, height, hash, signatures: votes.map(entryOf) }
+}
+
+/** The same of votes in any order. */
+export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>): Certificate {
+  return certificateOf(kind, height, hash, byVoter(votes.values()))
 }

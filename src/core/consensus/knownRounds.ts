@@ -95,15 +95,15 @@ export class KnownRounds {
     if (rival !== undefined) this.actions.push({ do: 'evidence', first: rival, second: entry })
   }
 
-  /** @returns why the vote does not count, or null */
-  addVote(vote: Vote): Failure | null {
+  /** @param now this node's clock, for people to see. @returns why the vote does not count, or null */
+  addVote(vote: Vote, now = 0): Failure | null {
     if (vote.height <= this.tree.final.height) return BELOW_FINAL
     const hash = hexOf(vote.hash)
     const set = this.#setFor(vote.height, hash)
     if (set === null) return UNKNOWN_SET
     if (!set.weights.has(hexOf(vote.voter))) return NOT_A_MEMBER
     const record = this.record(vote.height)
-    const counted = record.count(vote, set, this.tree.get(hash) !== undefined)
+    const counted = record.count(vote, set, this.tree, now)
     if (counted === 'duplicate') return DUPLICATE
     if (counted === 'too-many') return fail(counted)
     if (counted !== null) this.keep(counted)

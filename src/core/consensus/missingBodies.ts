@@ -2,7 +2,8 @@
  * Which blocks a node has to ask for: those that are certified, and those that it takes to vote.
  */
 import { toHex } from '../bytes'
-import type { BlockTree } from '../chain/blockTree'
+import type { BlockEntry, BlockTree } from '../chain/blockTree'
+import { memo } from '../memo'
 import type { RoundRecord } from './roundRecord'
 
 /**
@@ -26,17 +27,18 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
  * their time comes near.
  */
 function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
-  const hashes: string[] = []
-  // Nearly all have the same parent.
-  let on = ''
-  let isCompact = false
-  for (const { hash, header, parent, transactions } of tree.at(height)) {
-    if (transactions !== null) continue
-    if (parent !== on) {
-      const state = tree.get((on = parent))?.state
-      isCompact = state != null && tree.rules.familyOf(state).compact
-    }
-    if (!isCompact || header.rank === 0 || (wanted.size > 0 && wanted.has(hash))) hashes.push(hash)
+  const all = tree.at(height)
+  const sifted = siftedOf(all)
+  const canWait = ({ header, parent }: BlockEntry): boolean => {
+    const state = tree.get(parent)?.state
+    return header.rank > 0 && state != null && tree.rules.familyOf(state).compact
   }
+  for (; sifted.count < all.length; sifted.count++) if (!canWait(all[sifted.count]!)) sifted.pressing.push(all[sifted.count]!)
+  const hashes: string[] = []
+  for (const entry of wanted.size > 0 ? all : sifted.pressing)
+    if (entry.transactions === null && (wanted.has(entry.hash) || !canWait(entry))) hashes.push(entry.hash)
   return hashes
 }
+
+/** This is asked with every block that comes, and what can wait once always can. By the tree's list of a height, which grows in place and is replaced when a block leaves. */
+const siftedOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, pressing: [] as BlockEntry[] }))

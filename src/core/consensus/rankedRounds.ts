@@ -214,6 +214,15 @@ export class RankedRounds extends KnownRounds {
     this.dirty = true
   }
 
+  /** Where all speak at once, most blocks come without their body and are of no concern before the rules are asked anyway. */
+  override noteBlock(entry: BlockEntry): void {
+    const { dirty } = this
+    super.noteBlock(entry)
+    const parent = this.tree.get(entry.parent)
+    if (dirty || this.actions.length > 0 || entry.transactions !== null || entry.height !== this.#round || parent?.state == null) return
+    this.dirty = this.#wantedAt(entry, parent) < this.#wakeAt
+  }
+
   /** May any rule fire now? Most messages are votes that complete nothing. */
   isDue(now: number): boolean {
     return this.dirty || now >= this.#wakeAt
@@ -411,8 +420,8 @@ export class RankedRounds extends KnownRounds {
     if (this.disqualifies) disqualifyTwins(this.tree, record)
     let best: BlockEntry | null = null
     for (const entry of this.#ranked(record)) {
-      if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry)) continue
       if (best !== null && this.compare(best, entry) < 0 && !this.#votesByArrival(familyAt(this.tree, entry))) break
+      if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry)) continue
       if (!this.#hasCome(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
       if (this.tree.stateOf(entry) === null) continue
       if (hasPromisedTwin(this.tree, record, entry)) {
@@ -441,12 +450,15 @@ export class RankedRounds extends KnownRounds {
     const record = this.record(this.#round)
     for (const entry of this.#ranked(record)) {
       if (entry.invalid !== null || isDisqualified(record, entry)) continue
-      const parent = this.tree.get(entry.parent)!
       // One that is dated far ahead keeps nobody from the next.
-      if (!this.#hasCome(this.timeOf(entry, parent) - this.#slotOn(parent) / 2, now)) continue
+      if (!this.#hasCome(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
       if (entry.transactions !== null) return
       record.wanted.add(entry.hash)
     }
+  }
+
+  #wantedAt(entry: BlockEntry, parent: BlockEntry): number {
+    return this.timeOf(entry, parent) - this.#slotOn(parent) / 2
   }
 
   /** R6: nothing is signed before this row is on the disk. */

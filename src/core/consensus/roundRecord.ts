@@ -5,11 +5,13 @@
 import { equalBytes, hexOf, toHex } from '../bytes'
 import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
 import { VOTE_FINALISE, VOTE_NOTARISE } from '../schema'
+import type { BlockTree } from '../chain/blockTree'
 import type { Turn } from '../families/family'
 import type { Certificate, Vote } from '../schema'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
-import { makeCertificate } from './certificates'
+import { Ballot } from './ballot'
+import { certificateOf } from './certificates'
 import { RankedBlocks } from './rankedBlocks'
 
 /**
@@ -18,13 +20,13 @@ import { RankedBlocks } from './rankedBlocks'
  */
 export const MAX_HASHES_PER_VOTER = 16
 
-type Votes = Map<string, Map<string, Vote>>
+type Votes = Map<string, Ballot>
 
 export class RoundRecord {
   /** This node's clock when it entered the round; null while it has not. */
   enteredAt: number | null = null
   left = false
-  /** Votes by block hash, then by voter. */
+  /** Votes by block hash. */
   readonly notarise: Votes = new Map()
   readonly finalise: Votes = new Map()
   /** By block hash, in the order in which they became known. */
@@ -45,9 +47,6 @@ export class RoundRecord {
   /** This node's own turn by parent hash; null: none. */
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
-  /** Weight of the votes of each kind, by block hash. */
-  readonly #notarised = new Map<string, number>()
-  readonly #finalised = new Map<string, number>()
   /** Voters whose contradiction has been told. */
   readonly #exposed = new Set<string>()
   /** The block of the first vote, and whether any was for another: without that nobody contradicts itself. */
@@ -56,33 +55,34 @@ export class RoundRecord {
 
   constructor(readonly height: number) {}
 
+  ballot(kind: number, hash: string): Ballot | undefined {
+    return (kind === VOTE_NOTARISE ? this.notarise : this.finalise).get(hash)
+  }
+
   /**
    * Counts one verified vote of a member, per kind and hash.
-   * @param isKnown the block is in the tree
-   * @returns the certificate it completes; null when it completes none; 'duplicate' or 'too-many'
-   * when it does not count
+   * @param tree tells whether the block is here
+   * @param now this node's clock, ms
+   * @returns the certificate it completes; null when it completes none; else why it does not count
    */
-  count(vote: Vote, set: ValidatorSet, isKnown: boolean): Certificate | null | 'duplicate' | 'too-many' {
+  count(vote: Vote, set: ValidatorSet, tree: Pick<BlockTree, 'get'>, now: number): Certificate | null | 'duplicate' | 'too-many' {
     const votes = vote.kind === VOTE_NOTARISE ? this.notarise : this.finalise
-    const weights = vote.kind === VOTE_NOTARISE ? this.#notarised : this.#finalised
     const hash = hexOf(vote.hash)
     const voter = hexOf(vote.voter)
-    let forHash = votes.get(hash)
-    if (forHash?.has(voter)) return 'duplicate'
-    if (forHash === undefined) {
+    let ballot = votes.get(hash)
+    if (ballot?.has(voter)) return 'duplicate'
+    if (ballot === undefined) {
       // Per voter only: a bound on all hashes together would let liars crowd out the hash that the
       // others vote for.
-      const bound = isKnown ? MAX_PROPOSALS_PER_HEIGHT : MAX_HASHES_PER_VOTER
+      const bound = tree.get(hash) === undefined ? MAX_HASHES_PER_VOTER : MAX_PROPOSALS_PER_HEIGHT
       if (hashesOf(votes, voter) >= bound) return 'too-many'
-      votes.set(hash, (forHash = new Map<string, Vote>()))
+      votes.set(hash, (ballot = new Ballot(set, now)))
       if ((this.#firstHash ??= hash) !== hash) this.#isContested = true
     }
-    forHash.set(voter, vote)
-    const weight = (weights.get(hash) ?? 0) + (set.weights.get(voter) ?? 0)
-    weights.set(hash, weight)
+    ballot.add(vote, voter, set.weights.get(voter) ?? 0, now)
+    if (!isQuorum(ballot.weight, set.total)) return null
     const known = vote.kind === VOTE_NOTARISE ? this.notarisations.has(hash) : this.finalisation !== null
-    if (known || !isQuorum(weight, set.total)) return null
-    return makeCertificate(vote.kind, vote.height, vote.hash, forHash, set)
+    return known ? null : certificateOf(vote.kind, vote.height, vote.hash, ballot.inOrder())
   }
 
   /** @returns false: there is one already */
@@ -122,8 +122,6 @@ export class RoundRecord {
   forgetVotes(): void {
     this.notarise.clear()
     this.finalise.clear()
-    this.#notarised.clear()
-    this.#finalised.clear()
     this.notarisations.clear()
     this.finalisation = null
     this.left = false
@@ -132,7 +130,7 @@ export class RoundRecord {
 
   /** Weight that has voted for this block, by the set that the votes were counted under. */
   weightOf(kind: number, hash: string): number {
-    return (kind === VOTE_NOTARISE ? this.#notarised : this.#finalised).get(hash) ?? 0
+    return this.ballot(kind, hash)?.weight ?? 0
   }
 }
 

@@ -57,7 +57,8 @@ export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, co
 
 /** All pages of a plot. A small one is made for its root, for its proofs, and page by page for its own shares: it is stirred once. */
 export function wholePlot(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
-  const names = Array.from({ length: count <= SMALL_PAGES ? count : 0 }, (_, page) => `${nameOf(owner, seed)}${page}`)
+  const plot = nameOf(owner, seed)
+  const names = Array.from({ length: count <= SMALL_PAGES ? count : 0 }, (_, page) => `${plot}${page}`)
   const known = names.flatMap(name => kept.get(name) ?? [])
   if (known.length === count) return concat(...known)
   const pages = plotPages(owner, seed, 0, count)

@@ -4,6 +4,7 @@
  */
 import { equalBytes, hexOf } from '../bytes'
 import { RECENT_HASHES } from '../limits'
+import { memo } from '../memo'
 import { assert } from '../result'
 import { AGENT_ACTIVE, AgentRecord, AllianceRecord, Bytes32, RelationList, ScheduledConfigs, State, ValidatorList, ValidatorSetList } from '../schema'
 import type { BlockRecord, ChainConfig, Plot, ValidatorEntry } from '../schema'
@@ -262,6 +263,7 @@ export class WorldState extends StateReader {
   #sets: ValidatorSet[] | null = null
   #agents: AgentRecord[] | null = null
   #config: ChainConfig | null = null
+  #rulesVersion: number | null = null
   readonly #records = new Map<string, AgentRecord>()
 
   /** @throws an error of the library for bytes that are no state */
@@ -283,6 +285,11 @@ export class WorldState extends StateReader {
 
   get root(): Uint8Array {
     return (this.#root ??= this.view.hashTreeRoot())
+  }
+
+  /** Asked with every message. */
+  override get rulesVersion(): number {
+    return (this.#rulesVersion ??= super.rulesVersion)
   }
 
   get height(): number {
@@ -315,8 +322,8 @@ export class WorldState extends StateReader {
   /** The validator set of the next height's epoch, then those of the epochs after it, as far as they are decided (R9). */
   get sets(): readonly ValidatorSet[] {
     if (this.#sets === null) {
-      const { epoch, sets } = this.decidedSets()
-      this.#sets = sets.map((entries, i) => validatorSet(epoch + i, entries))
+      const { epoch, sets } = this.view.blocks.validators
+      this.#sets = sets.getAllReadonly().map(({ node }, i) => ({ ...setIn(node), epoch: epoch + i }))
     }
     return this.#sets
   }
@@ -477,6 +484,9 @@ function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
   if (lastSet?.entries.length !== entries.length || !lastSet.entries.every(isSame)) lastSet = { entries, tree: ValidatorList.toViewDU([...entries]).node }
   return lastSet.tree
 }
+
+/** Most epochs have the very tree of the one before, and so share all that is remembered with its weights. */
+const setIn = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
 
 /** Plots change seldom: states that share the list's tree share the values read from it. */
 const plotValues = new WeakMap<object, readonly Plot[]>()

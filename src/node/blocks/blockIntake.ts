@@ -59,7 +59,8 @@ export class BlockIntake {
     if (known === undefined) this.added(added.value, from, now)
     if (body === undefined) this.#noteBodiless(hexOf(hash), { height: header.height, from })
     else this.#bodiless.delete(hexOf(hash))
-    rounds.touch()
+    if (body === undefined) this.desk.touchAt = 0
+    else rounds.touch()
     this.anchors.find(added.value, now)
     return null
   }

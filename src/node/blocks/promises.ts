@@ -120,7 +120,7 @@ export class OwnPromises {
     const { desk } = this
     const kind = row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
     const vote = signVote(desk.networkId, { kind, height: row.height, hash: hashBytesOf(row.hash) }, desk.signer)
-    if (desk.rounds.addVote(vote) === null) desk.voteTimes.note(vote, desk.now)
+    desk.rounds.addVote(vote, desk.now)
     return vote
   }
 }

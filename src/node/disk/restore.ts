@@ -14,15 +14,17 @@ import type { Stored } from '../ports'
 /** The stored chain does not hold together. */
 export class DamagedStore extends Error {}
 
+/** How the rows of a disk become values. Who restores many disks that hold the same ones remembers them. */
+const READERS = { block: (bytes: Uint8Array) => decode(Block, bytes), state: joinState }
+
 /** @throws DamagedStore when the stored chain cannot be replayed */
-export function restoreTree(rules: ChainRules, stored: Stored | null): BlockTree {
-  const index = new StateIndex()
+export function restoreTree(rules: ChainRules, stored: Stored | null, read = READERS): BlockTree {
   const blocks = (stored?.blocks ?? []).map(({ bytes }) => {
-    const block = decode(Block, bytes)
+    const block = read.block(bytes)
     if (!block.ok) throw new DamagedStore(`a stored block is ${block.code}`)
     return block.value
   })
-  const tree = new BlockTree(rules, rootOf(rules, stored, blocks, index))
+  const tree = new BlockTree(rules, rootOf(rules, stored, blocks, read.state))
   for (const { header, signature, transactions } of blocks.sort((a, b) => a.header.height - b.header.height)) {
     if (header.height > tree.final.height) tree.add(blockHash(rules.networkId, header), header, signature, transactions, header.timestamp, alwaysWanted)
   }
@@ -34,7 +36,8 @@ export function restoreTree(rules: ChainRules, stored: Stored | null): BlockTree
   return tree
 }
 
-function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block[], index: StateIndex): BlockEntry {
+function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block[], join: typeof joinState): BlockEntry {
+  const index = new StateIndex()
   const snapshot = stored?.snapshot
   if (snapshot == null) {
     const known = rules.executions?.get(toHex(rules.networkId))
@@ -44,7 +47,7 @@ function rootOf(rules: ChainRules, stored: Stored | null, blocks: readonly Block
   }
   const block = blocks.find(candidate => toHex(blockHash(rules.networkId, candidate.header)) === snapshot.hash)
   if (block === undefined) throw new DamagedStore(`the block of the snapshot at height ${snapshot.height} is missing`)
-  const state = joinState(snapshot.manifest, block.header.stateRoot, snapshot.chunks, index)
+  const state = join(snapshot.manifest, block.header.stateRoot, snapshot.chunks, index)
   if (!state.ok) throw new DamagedStore(`the snapshot at height ${snapshot.height} cannot be read: ${state.code} ${state.detail}`)
   return rootEntry(hashBytesOf(snapshot.hash), block.header, state.value, block.signature, block.transactions)
 }

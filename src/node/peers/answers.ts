@@ -2,6 +2,7 @@
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
+import type { Ballot } from '../../core/consensus/ballot'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import { INLINE_BODY_BYTES, KEPT_FINAL_BLOCKS, MAX_BLOCK_BYTES, MAX_ROUND_ANNOUNCES, MAX_ROUND_CERTIFICATES, MAX_ROUND_VOTES } from '../../core/limits'
 import { assert } from '../../core/result'
@@ -74,10 +75,10 @@ function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, room
 }
 
 /** Votes by hash in their order; where there are too many, those for the hashes with the most: a liar votes for many that nobody else does. */
-function mostAgreed(byHash: readonly ReadonlyMap<string, Vote>[], room: number): Vote[] {
+function mostAgreed(byHash: readonly Ballot[], room: number): Vote[] {
   const all = byHash.reduce((sum, { size }) => sum + size, 0)
   const chosen = all <= room ? byHash : [...byHash].sort((a, b) => b.size - a.size)
-  return chosen.flatMap(votes => [...votes.values()]).slice(0, room)
+  return chosen.flatMap(({ votes }) => votes).slice(0, room)
 }
 
 /**

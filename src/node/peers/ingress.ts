@@ -145,23 +145,24 @@ function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Arra
   return new Reading(networkId, bytes, [replyTo(request)])
 }
 
-interface Bucket {
-  bytes: number
-  at: number
-}
-
 /** Ids of gossip that has been let in. */
-export type SeenIds = Pick<GenerationMap<string, true>, 'get' | 'set'>
+export type SeenIds<Id = string> = Pick<GenerationMap<Id, true>, 'get' | 'set'>
 
-export class Ingress {
+/** A token bucket for each peer, as one number: when it will be full again, on the scale of `Ingress.#earned`. */
+export type Buckets = Pick<GenerationMap<PeerId, number>, 'get' | 'set'>
+
+export class Ingress<Id = string> {
   readonly #context: IngressContext
-  readonly #seen: SeenIds
-  readonly #buckets: GenerationMap<PeerId, Bucket>
+  readonly #seen: SeenIds<Id>
+  readonly #buckets: Buckets
+  /** Bytes that have flowed into every bucket since the start, and up to when, ms. */
+  #earned = 0
+  #earnedAt = Infinity
 
-  constructor(context: IngressContext, seen: SeenIds = new GenerationMap(MAX_SEEN_MESSAGES)) {
+  constructor(context: IngressContext, seen: SeenIds<Id> = new GenerationMap(MAX_SEEN_MESSAGES), buckets: Buckets = new GenerationMap(MAX_BUCKETS)) {
     this.#context = context
     this.#seen = seen
-    this.#buckets = new GenerationMap(MAX_BUCKETS)
+    this.#buckets = buckets
   }
 
   /**
@@ -172,7 +173,7 @@ export class Ingress {
     from: PeerId,
     topic: Topic,
     bytes: Uint8Array,
-    id: string,
+    id: Id,
     now: number,
     reading: Readable<GossipName> = readGossip(this.#context.networkId, topic, bytes)
   ): Opened<GossipName> | Refusal {
@@ -237,13 +238,11 @@ export class Ingress {
   }
 
   #spend(from: PeerId, bytes: number, now: number): boolean {
-    let bucket = this.#buckets.get(from)
-    if (bucket === undefined) this.#buckets.set(from, (bucket = { bytes: PEER_BURST_BYTES, at: now }))
-    bucket.bytes = Math.min(PEER_BURST_BYTES, bucket.bytes + (Math.max(0, now - bucket.at) * PEER_BYTES_PER_SECOND) / 1000)
-    bucket.at = now
-    const cost = bytes + MESSAGE_COST_BYTES
-    if (bucket.bytes < cost) return false
-    bucket.bytes -= cost
+    this.#earned += (Math.max(0, now - this.#earnedAt) * PEER_BYTES_PER_SECOND) / 1000
+    this.#earnedAt = now
+    const fullAt = Math.max(this.#earned, this.#buckets.get(from) ?? 0) + bytes + MESSAGE_COST_BYTES
+    if (fullAt - this.#earned > PEER_BURST_BYTES) return false
+    this.#buckets.set(from, fullAt)
     return true
   }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { Random } from '../../sim/random'
 import { PeerBook } from './peerBook'
 
 const hello = (key: number, finalHeight: number) => ({
@@ -12,6 +13,24 @@ const hello = (key: number, finalHeight: number) => ({
 })
 
 describe('what peers say', () => {
+  it('a word reaches every link that names its key, whichever of them come, go or name another one', () => {
+    for (let seed = 1; seed <= 50; seed++) {
+      const random = new Random(seed)
+      const [book, keys] = [new PeerBook(), new Map()]
+      for (let step = 1; step < 60; step++) {
+        const links = ['a', 'b', 'c', 'd', 'e'].filter(() => random.chance(850))
+        book.replaceLinks(links)
+        for (const peer of keys.keys()) if (!links.includes(peer)) keys.delete(peer)
+        const [peer, key] = [random.pick(links), random.between(1, 2)]
+        book.noteHello(peer, hello(key, 0), 0)
+        keys.set(peer, key)
+        book.notePresence({ sender: hello(1, 0).publicKey, height: step, finalHeight: step }, 0)
+        const reached = book.all().filter(({ height }) => height === step)
+        expect(reached.map(note => note.peer).sort(), `seed ${seed}`).toEqual(links.filter(link => keys.get(link) === 1))
+      }
+    }
+  })
+
   it('a peer that claims to be ahead and has nothing to show is no longer followed; one that keeps its word is', () => {
     const book = new PeerBook()
     book.replaceLinks(['liar', 'honest'])

@@ -10,6 +10,10 @@ export interface PeerNote {
   peer: PeerId
   /** Hex; null until the peer has said hello. */
   publicKey: string | null
+  /** The same as it came. */
+  key: Uint8Array | null
+  /** The next peer that names the same key. */
+  twin: PeerNote | null
   /** It keeps no blocks: it is never asked, and its heights say nothing. */
   light: boolean
   height: number
@@ -33,8 +37,8 @@ const MAX_SKIP = 16
 
 export class PeerBook {
   readonly #notes = new Map<PeerId, PeerNote>()
-  /** The same notes by public key: nothing keeps two peers from naming the same one. */
-  readonly #byKey = new Map<string, PeerNote[]>()
+  /** The first of the same notes by public key: nothing keeps two peers from naming the same one. */
+  readonly #byKey = new Map<string, PeerNote>()
   #turn = 0
   /** No peer claims more final blocks. Nearly always that settles who is ahead, which is asked after most inputs. */
   #highest = 0
@@ -50,7 +54,19 @@ export class PeerBook {
     }
     const fresh = [...present].filter(peer => !this.#notes.has(peer))
     for (const peer of fresh)
-      this.#notes.set(peer, { peer, publicKey: null, light: false, height: 0, finalHeight: 0, lead: 0, failures: 0, skip: 0, emptyClaims: 0 })
+      this.#notes.set(peer, {
+        peer,
+        publicKey: null,
+        key: null,
+        twin: null,
+        light: false,
+        height: 0,
+        finalHeight: 0,
+        lead: 0,
+        failures: 0,
+        skip: 0,
+        emptyClaims: 0
+      })
     this.#strangers = this.all().filter(note => note.publicKey === null).length
     this.#highest = Math.max(0, ...this.all().map(note => note.finalHeight))
     return fresh
@@ -78,9 +94,11 @@ export class PeerBook {
     if (note.publicKey !== publicKey) {
       this.#forgetKey(note)
       note.publicKey = publicKey
-      const others = this.#byKey.get(publicKey)
-      if (others === undefined) this.#byKey.set(publicKey, [note])
-      else others.push(note)
+      note.key = hello.publicKey
+      let last = this.#byKey.get(publicKey)
+      while (last?.twin) last = last.twin
+      if (last === undefined) this.#byKey.set(publicKey, note)
+      else last.twin = note
     }
     note.light = hello.role === ROLE_LIGHT
     this.#noteHeights(note, hello, ownFinal)
@@ -88,7 +106,7 @@ export class PeerBook {
 
   /** @param ownFinal this node's final height at this moment */
   notePresence(presence: Presence, ownFinal: number): void {
-    for (const note of this.#byKey.get(hexOf(presence.sender)) ?? []) this.#noteHeights(note, presence, ownFinal)
+    for (let note = this.#byKey.get(hexOf(presence.sender)) ?? null; note !== null; note = note.twin) this.#noteHeights(note, presence, ownFinal)
   }
 
   #noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
@@ -100,9 +118,13 @@ export class PeerBook {
 
   #forgetKey(note: PeerNote): void {
     if (note.publicKey === null) return
-    const others = (this.#byKey.get(note.publicKey) ?? []).filter(other => other !== note)
-    if (others.length === 0) this.#byKey.delete(note.publicKey)
-    else this.#byKey.set(note.publicKey, others)
+    let before = this.#byKey.get(note.publicKey)!
+    if (before !== note) {
+      while (before.twin !== note) before = before.twin!
+      before.twin = note.twin
+    } else if (note.twin === null) this.#byKey.delete(note.publicKey)
+    else this.#byKey.set(note.publicKey, note.twin)
+    note.twin = null
   }
 
   noteFailure(peer: PeerId): void {
@@ -140,7 +162,7 @@ export class PeerBook {
 
   /** @param publicKey hex @returns a link to this agent; null: there is none, or it has not said who it is */
   linkTo(publicKey: string): PeerId | null {
-    return this.#byKey.get(publicKey)?.[0]?.peer ?? null
+    return this.#byKey.get(publicKey)?.peer ?? null
   }
 
   /** The next one to ask, in turn; who failed lately sits out a few turns. */
@@ -184,21 +206,23 @@ export class PeerBook {
   /**
    * How far each ready peer is ahead of this node, in final blocks; negative when it is behind. Ready is who has said hello and answers. A claim to be ahead
    * counts only while the peer has something to show for it.
-   * @param tells whether the owner of a public key (hex) tells its heights now and then. A newcomer does not before a block lets it in: that it was behind when it said
+   * @param tells whether the owner of a public key tells its heights now and then. A newcomer does not before a block lets it in: that it was behind when it said
    * hello says nothing about now, and those who make the blocks would wait for it, and it for a block.
-   * @param votes whether it has a vote. Keys cost nothing: where any voter is ready, all others are there, and say what the voters say.
+   * @param votes whether it (hex) has a vote. Keys cost nothing: where any voter is ready, all others are there, and say what the voters say.
    */
-  leads(ownFinal: number, tells: (publicKey: string) => boolean, votes: (publicKey: string) => boolean): number[] {
+  leads(ownFinal: number, tells: (publicKey: Uint8Array) => boolean, votes: (publicKey: string) => boolean): number[] {
     const ofVoters: number[] = []
     const ofOthers: number[] = []
     // By key: a second link gives nobody a second voice.
-    this.#byKey.forEach((notes, publicKey) => {
+    this.#byKey.forEach((first, publicKey) => {
       let ahead = -Infinity
-      for (const { light, failures, emptyClaims, finalHeight, lead } of notes)
+      for (let note: PeerNote | null = first; note !== null; note = note.twin) {
+        const { light, failures, emptyClaims, finalHeight, lead } = note
         if (!light && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
+      }
       if (ahead === -Infinity) return
       const leads = votes(publicKey) ? ofVoters : ofOthers
-      leads.push(ahead < 0 && !tells(publicKey) ? 0 : ahead)
+      leads.push(ahead < 0 && !tells(first.key!) ? 0 : ahead)
     })
     const said = ofOthers.length === 0 ? null : medianLead(ofVoters)
     return ofVoters.concat(said === null ? ofOthers : ofOthers.fill(said))

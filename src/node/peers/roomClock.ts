@@ -16,6 +16,7 @@
  */
 import type { Presence } from '../../core/schema'
 import type { ValidatorSet } from '../../core/state/worldState'
+import { Roll } from './roll'
 
 /** Smaller differences are left alone, ms: the way of a message may take as long. */
 const TOLERANCE_MS = 300
@@ -29,19 +30,15 @@ const LOST_SLOTS = 4
 /** Final blocks that a word may be behind this node: they come seconds apart, and presence is told every other slot. */
 const MAX_OLD_BLOCKS = 4
 
-interface Heard {
-  /** What it showed when its owner spoke last. */
-  clock: number
-  /** Its final block then. */
-  finalHeight: number
-  /** That clock minus this node's own clock, ms: the most of some time, for what is late on its way only seems behind. */
-  ahead: number
-  /** When that was, by this node's own clock. */
-  at: number
-}
+/**
+ * Where it stands in somebody's word: what its clock showed when it spoke last (NaN: it has no word), and its final block then. That clock minus this node's own, ms: the most of some
+ * time, for what is late on its way only seems behind. When that was, by this node's own clock. And the length of a word.
+ */
+const [CLOCK, FINAL_HEIGHT, AHEAD, AT, WORD] = [0, 1, 2, 3, 4]
 
 export class RoomClock {
-  readonly #heard = new Map<string, Heard>()
+  /** One after another, in the order of the roll. */
+  readonly #words: number[] = []
   /** The present validators' time minus this node's own clock, ms. */
   #ahead = 0
   /** The chain's time minus this node's own clock, ms, while it goes by that; else -Infinity. */
@@ -54,6 +51,8 @@ export class RoomClock {
   #agreed: ValidatorSet['weights'] | null = null
   /** Who spoke last. */
   #latest = ''
+
+  constructor(readonly roll = new Roll()) {}
 
   /** The room's time minus this node's own clock, ms. */
   get ahead(): number {
@@ -100,21 +99,23 @@ export class RoomClock {
    * @param own this node's clock
    */
   hear(member: string, { time: clock, finalHeight }: Pick<Presence, 'time' | 'finalHeight'>, own: number): void {
-    const known = this.#heard.get(member)
+    const words = this.#words
+    const word = WORD * this.roll.numberOf(member)
     // A clock that is set back shows less, but its owner knows more blocks by then.
-    if (known !== undefined && clock <= known.clock && finalHeight <= known.finalHeight) return
+    if (clock <= words[word + CLOCK]! && finalHeight <= words[word + FINAL_HEIGHT]!) return
     const ahead = clock - own
-    const isBest = known === undefined || ahead >= known.ahead || own - known.at > KEPT_MS
-    const word = known ?? { ahead, at: own, clock, finalHeight }
-    if (known === undefined) this.#heard.set(member, word)
-    word.clock = clock
-    word.finalHeight = finalHeight
-    if (isBest) {
-      word.ahead = ahead
-      word.at = own
+    if (!this.#hasWord(word) || ahead >= words[word + AHEAD]! || own - words[word + AT]! > KEPT_MS) {
+      words[word + AHEAD] = ahead
+      words[word + AT] = own
     }
+    words[word + CLOCK] = clock
+    words[word + FINAL_HEIGHT] = finalHeight
     this.#latest = member
-    if (!this.#isNear(word.ahead)) this.#agreed = null
+    if (!this.#isNear(words[word + AHEAD]!)) this.#agreed = null
+  }
+
+  #hasWord(word: number): boolean {
+    return this.#words[word + CLOCK]! >= 0
   }
 
   #isNear(ahead: number): boolean {
@@ -128,7 +129,7 @@ export class RoomClock {
    */
   settle(own: number, self: string, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
     if (this.#agreed === weights) {
-      if (!weights.has(this.#latest)) this.#heard.delete(this.#latest)
+      if (!weights.has(this.#latest)) this.#words[WORD * this.roll.numberOf(this.#latest) + CLOCK] = NaN
       return
     }
     this.#weigh(own, weights.get(self) ?? 0, { total, weights }, finalHeight)
@@ -137,12 +138,17 @@ export class RoomClock {
   #weigh(own: number, ownWeight: number, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
     const voices = [{ ahead: 0, weight: ownWeight }]
     let areNear = this.#isNear(0)
-    this.#heard.forEach((word, member) => {
-      const weight = weights.get(member)
-      if (weight === undefined) return void this.#heard.delete(member)
-      areNear &&= this.#isNear(word.ahead)
-      if (Math.abs(own - word.at) <= HEARD_MS && word.finalHeight + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead: word.ahead, weight })
-    })
+    const words = this.#words
+    for (const [member, number] of this.roll.numbers) {
+      const word = WORD * number
+      if (!this.#hasWord(word)) continue
+      const [weight, ahead] = [weights.get(member), words[word + AHEAD]!]
+      if (weight === undefined) words[word + CLOCK] = NaN
+      else {
+        areNear &&= this.#isNear(ahead)
+        if (Math.abs(own - words[word + AT]!) <= HEARD_MS && words[word + FINAL_HEIGHT]! + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead, weight })
+      }
+    }
     const isQuorum = 3 * voices.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
     if (!isQuorum && this.#isSure) return
     this.#isSure = isQuorum

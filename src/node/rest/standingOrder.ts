@@ -106,7 +106,7 @@ export class StandingOrder {
     if (what === REST_RETURNS) {
       this.#rests.end(voter, rest)
       this.#release(signer, rest.from, number)
-    } else if (what === REST_BEGINS && this.#rests.note(voter, rest) && until === GOODBYE) this.desk.heard.delete(voter)
+    } else if (what === REST_BEGINS && this.#rests.note(voter, rest) && until === GOODBYE) this.desk.heard.set(voter, -Infinity)
   }
 
   /** Whoever is released has to know of every anchor that its rest has helped to. */
@@ -360,7 +360,7 @@ export class StandingOrder {
   #absentees(now: number): ReadonlySet<string> {
     const { heard, knowsLeaving, publicKey, rounds } = this.desk
     // Under older rules it goes on alone, so that the network can take the new ones (turns/renewRules.ts).
-    if (!knowsLeaving) return new Set(heard.keys())
+    if (!knowsLeaving) return new Set([...heard.roll.numbers.keys()].filter(agent => heard.get(agent) > -Infinity))
     const call = this.#call
     const hadTime = this.#voted.round === rounds.round && (call?.at ?? now) >= this.#voted.at + MAX_TASTE_SLOTS * rounds.slotMs
     const owesVote = rounds.stalledSince(now) !== null && hadTime

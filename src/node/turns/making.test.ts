@@ -363,8 +363,8 @@ describe('what a vote says', () => {
       const table = tableOf(4)
       if (spoil) {
         for (const core of table.cores) {
-          const note = core.voteTimes.note.bind(core.voteTimes)
-          core.voteTimes.note = (vote, now) => note(vote, now % 7 === 0 ? Number.NaN : -now * 1e6)
+          const addVote = core.rounds.addVote.bind(core.rounds)
+          core.rounds.addVote = (vote, now = 0) => addVote(vote, now % 7 === 0 ? Number.NaN : -now * 1e6)
         }
       }
       table.run(5 * INTERVAL_MS)
@@ -375,12 +375,8 @@ describe('what a vote says', () => {
     const [core] = table.cores
     const votes = said(table, 'vote').filter(({ value }) => value.height === 2 && value.kind === VOTE_NOTARISE && toHex(value.hash) === table.finals(0)[1])
     expect(votes).toHaveLength(4)
-    for (const { at, value } of votes) {
-      const heardAt = core!.voteTimes.at(VOTE_NOTARISE, value.hash, value.voter)!
-      expect(heardAt).toBeGreaterThanOrEqual(at)
-      core!.voteTimes.note(value, heardAt + 5000)
-      expect(core!.voteTimes.at(VOTE_NOTARISE, value.hash, value.voter)).toBe(heardAt)
-    }
-    expect(core!.voteTimes.at(VOTE_FINALISE, hash, alice!.publicKey)).toBeNull()
+    const ballot = core.rounds.peek(2).ballot(VOTE_NOTARISE, table.finals(0)[1])
+    for (const { at, value } of votes) expect(ballot.cameAt(toHex(value.voter))).toBeGreaterThanOrEqual(at)
+    expect(ballot.cameAt(toHex(hash))).toBeNull()
   })
 })

@@ -1,5 +1,5 @@
 /** This node's turns: may it use them (proof of sync), when the next one comes, and what became of each claim. */
-import { fromHex, toHex } from '../../core/bytes'
+import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { Turn } from '../../core/families/family'
@@ -31,7 +31,7 @@ export class Turns {
   syncFacts(): SyncFacts {
     const { head, peers, rounds, tree } = this.desk
     const voters = rounds.setAt(rounds.round)?.weights
-    const tells = (publicKey: string): boolean => this.desk.agent(fromHex(publicKey)!) !== null
+    const tells = (publicKey: Uint8Array): boolean => this.desk.agent(publicKey) !== null
     const solo = voters?.size === 1 && rounds.isValidator(rounds.round)
     const leads = peers.leads(tree.final.height, tells, publicKey => voters?.has(publicKey) ?? false)
     return {

@@ -184,12 +184,12 @@ export function transactionView(core: NodeCore, transaction: Transaction): Trans
 }
 
 function signaturesView(core: NodeCore, certificate: Certificate): SignatureView[] {
-  const { kind, hash } = certificate
+  const ballot = core.rounds.peek(certificate.height)?.ballot(certificate.kind, toHex(certificate.hash))
   return certificate.signatures.map(({ voter, signature }) => ({
     voter: toHex(voter),
     name: nameOf(core, voter),
     signature: toHex(signature),
-    heardAt: core.voteTimes.at(kind, hash, voter)
+    heardAt: ballot?.cameAt(toHex(voter)) ?? null
   }))
 }
 

@@ -1,7 +1,8 @@
 /** Votes as the seeds count them, built on the real rounds by overriding one step each. */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
-import { makeCertificate } from '../../core/consensus/certificates'
+import { hexOf } from '../../core/bytes'
+import { certificateOf } from '../../core/consensus/certificates'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { ConsensusAction } from '../../core/consensus/rankedRounds'
 import type { RoundRecord } from '../../core/consensus/roundRecord'
@@ -41,16 +42,16 @@ export class SingleVoteRounds extends OnePhaseRounds {
 /** Votes to make final at a height, by voter: one each, the first that came. */
 export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
   const voters = new Map<string, Vote>()
-  for (const votes of record.finalise.values()) for (const [voter, vote] of votes) if (!voters.has(voter)) voters.set(voter, vote)
+  for (const { votes } of record.finalise.values()) for (const vote of votes) if (!voters.has(hexOf(vote.voter))) voters.set(hexOf(vote.voter), vote)
   return voters
 }
 
 /** Makes a block final here by whatever votes there are for it: no quorum is asked for. @returns how many there are */
 export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: BlockEntry): number {
-  const votes = record.finalise.get(entry.hash) ?? new Map<string, Vote>()
-  record.finalisation = makeCertificate(VOTE_FINALISE, entry.height, entry.hashBytes, votes)
+  const votes = record.finalise.get(entry.hash)?.inOrder() ?? []
+  record.finalisation = certificateOf(VOTE_FINALISE, entry.height, entry.hashBytes, votes)
   rounds.touch()
-  return votes.size
+  return votes.length
 }
 
 /** The block at this height that has most votes, of equals the one with the lower hash; null while none is executed here. */

@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { BucketTable } from './bucketTable'
+import { Random } from './random'
+
+it('each node has buckets of its own, one for each peer and one for strangers, and starts with none', () => {
+  const random = new Random(1)
+  const table = new BucketTable(3)
+  const start = node => [table.open(node), new Map()]
+  const nodes = [0, 1, 2].map(start)
+  for (let step = 1; step < 2000; step++) {
+    const [node, peer] = [random.below(3), random.pick(['0', '1', '2', 'light'])]
+    if (random.chance(20)) nodes[node] = start(node)
+    const [shared, own] = nodes[node]
+    expect(shared.get(peer)).toBe(own.get(peer) ?? 0)
+    for (const buckets of nodes[node]) buckets.set(peer, step)
+  }
+})
