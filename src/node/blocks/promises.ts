@@ -119,7 +119,7 @@ export class OwnPromises {
   #signAndCount(row: VoteRow): Vote {
     const { desk } = this
     const kind = row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
-    const vote = signVote(desk.networkId, { kind, height: row.height, hash: hashBytesOf(row.hash) }, desk.signer)
+    const vote = signVote(desk.networkId, { kind, height: row.height, hash: desk.tree.get(row.hash)?.hashBytes ?? hashBytesOf(row.hash) }, desk.signer)
     desk.rounds.addVote(vote, desk.now)
     return vote
   }

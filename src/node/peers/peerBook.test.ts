@@ -18,7 +18,7 @@ describe('what peers say', () => {
       const random = new Random(seed)
       const [book, keys] = [new PeerBook(), new Map()]
       for (let step = 1; step < 60; step++) {
-        const links = ['a', 'b', 'c', 'd', 'e'].filter(() => random.chance(850))
+        const links = ['a', 'b', 'c', 'd', 'e'].filter(peer => peer === 'c' || random.chance(850))
         book.replaceLinks(links)
         for (const peer of keys.keys()) if (!links.includes(peer)) keys.delete(peer)
         const [peer, key] = [random.pick(links), random.between(1, 2)]

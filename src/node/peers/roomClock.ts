@@ -139,16 +139,15 @@ export class RoomClock {
     const voices = [{ ahead: 0, weight: ownWeight }]
     let areNear = this.#isNear(0)
     const words = this.#words
-    for (const [member, number] of this.roll.numbers) {
+    this.roll.numbers.forEach((number, member) => {
       const word = WORD * number
-      if (!this.#hasWord(word)) continue
-      const [weight, ahead] = [weights.get(member), words[word + AHEAD]!]
-      if (weight === undefined) words[word + CLOCK] = NaN
-      else {
-        areNear &&= this.#isNear(ahead)
-        if (Math.abs(own - words[word + AT]!) <= HEARD_MS && words[word + FINAL_HEIGHT]! + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead, weight })
-      }
-    }
+      if (!this.#hasWord(word)) return
+      const weight = weights.get(member)
+      if (weight === undefined) return void (words[word + CLOCK] = NaN)
+      const ahead = words[word + AHEAD]!
+      areNear &&= this.#isNear(ahead)
+      if (Math.abs(own - words[word + AT]!) <= HEARD_MS && words[word + FINAL_HEIGHT]! + MAX_OLD_BLOCKS >= finalHeight) voices.push({ ahead, weight })
+    })
     const isQuorum = 3 * voices.reduce((sum, { weight }) => sum + weight, 0) > 2 * total
     if (!isQuorum && this.#isSure) return
     this.#isSure = isQuorum
