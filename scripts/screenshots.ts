@@ -191,7 +191,7 @@ async function photographScreens(camera: Camera, page: Page, friend: Page): Prom
   await camera.take(page, 'agent', 'main section')
   await goTo(page, '#/')
   await page.getByRole('button', { name: /^Invite/ }).click()
-  await camera.take(page, 'invite', 'svg.qr')
+  await camera.take(page, 'invite', '.qr svg')
   await closeDialog(page)
 }
 
