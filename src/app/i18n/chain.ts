@@ -96,7 +96,7 @@ export const blockText = {
   certificate: 'Votes and certificates',
   notarisation: 'Notarisation',
   finalisation: 'Finalisation',
-  weight: (weight: number, total: number) => `${weight} of ${total} votes`,
+  weight: (weight: number, total: number) => `${weight} of ${plural(total, 'vote')}`,
   enough: (weight: number, total: number) => `3 × ${weight} = ${3 * weight} is more than 2 × ${total} = ${2 * total}: a quorum.`,
   notEnough: (weight: number, total: number) => `3 × ${weight} = ${3 * weight} is not more than 2 × ${total} = ${2 * total}: no quorum.`,
   ancestor: (h: number) => `It became final together with block #${h}, which stands on it.`,

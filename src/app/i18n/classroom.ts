@@ -66,7 +66,7 @@ export const classText = {
   notTeacher: 'This address is not the one that the server has printed for the teacher. Copy it whole, with all that follows the # sign.',
   noPast: 'There is no class here at the moment. Open a file that was saved with “Save the class as a file”.',
   lostTab: 'The tab that directs the room is gone. Open another one and take part: it takes that place, and the class goes on.',
-  lost: 'The server does not answer. The room goes on; this page comes back by itself.',
+  lost: 'The server does not answer. This page comes back by itself when it does.',
 
   // ------------------------------------------------------------------------------------------------------------ wall
   wayIn: 'The way in',

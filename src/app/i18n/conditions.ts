@@ -10,7 +10,8 @@ const byHowMuch = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(
 export const conditionText = {
   clock: (roomAheadMs: number, isPhone: boolean) =>
     `This ${isPhone ? 'phone' : 'computer'}’s clock is ${byHowMuch(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node goes by the room’s.`,
-  offline: (ms: number) => `This device is offline. What you see is ${duration(ms)} old; your own node goes on alone.`,
+  offline: (ms: number) =>
+    `This device is offline${ms < 1000 ? '' : `, and has heard nobody for ${duration(ms)}`}. Your own node goes on alone, and catches up when the network is back.`,
   asleep: (sleptMs: number, behind: number) => `This tab slept ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
   syncing: (behind: number) => (behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the others.'),
   fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>

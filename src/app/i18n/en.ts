@@ -94,7 +94,7 @@ export const en = {
     loadingSlow: 'The simulator is still on its way. The button does not wait for it.',
     simFailed: (why: string) => `The simulation could not be started (${why}). You can be a node all the same.`,
     forBlock: (h: number) => `for block #${h}`,
-    votes: (have: number, need: number) => `${have} of ${need} votes`,
+    votes: (have: number, need: number) => `${have} of ${plural(need, 'vote')}`,
     messagesDropped: (n: number) => `${n} more messages not drawn`,
     column: { node: 'Node', state: 'State', head: 'Height', final: 'Final', link: 'Link', votes: 'Votes', place: 'Place' },
     state: { online: 'here', offline: 'gone', observer: 'not voting yet', cut: 'cut off' },

@@ -45,6 +45,7 @@ export const whyText = {
     notYet: (have: number, all: number, need: number) => `${votes(have, all)} are there, and it takes ${need}.`,
     notYetSentence: (count: number, need: number, all: number) => `${missing(count)}. It takes ${need} of ${all}.`,
     second: 'It has won its place. Now everybody says that they voted for no other.',
+    inTurn: 'Nobody has voted for this one yet: blocks get their votes one after the other.',
     then: 'Then it is final.',
     thenNote: 'That happens by itself. Until then another block can still take its place.',
     withNext: 'That happens by itself: with these votes, or together with the next block that becomes final.',

@@ -83,8 +83,8 @@ function counted({ block, detail }: BlockFacts): Step {
 function waiting(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
   const { block, quorum } = facts
   const isStuck = quorum !== null && quorum.present < quorum.needed
-  // So far ahead of the final chain nobody knows who votes on it: what counts is who is here now.
-  const isAhead = block.totalWeight === 0 && quorum !== null
+  // Ahead of the round that stands still nobody votes, and further ahead nobody knows who would: what counts is who is here now.
+  const isAhead = quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
   const all = isAhead ? quorum.weight : block.totalWeight
   const need = needed(all)
   const won = !isAhead && block.notarisedWeight >= need
@@ -94,7 +94,7 @@ function waiting(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'quest
     state: 'missing',
     title: isAhead ? whyText.room.here(have, all) : text.notYet(have, all, need),
     numbers: 'votes',
-    ...(won ? { text: text.second } : {}),
+    ...(won || isAhead ? { text: won ? text.second : text.inTurn } : {}),
     ...(isStuck ? { faces } : {})
   }
   return {

@@ -85,8 +85,8 @@ describe('why a block stands where it stands', () => {
     expect(help).toBeNull()
   })
 
-  it('counts who is here where a block is so far ahead that nobody knows its voters yet', () => {
-    const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight: 0 }
+  it.each([0, 5])('misses as many votes as the room does where a block waits behind another, its voters known or not: %i', totalWeight => {
+    const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
     const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
     expect(sentence).toBe('One vote is missing. It takes 4 of 5.')
     expect(steps[2]!.title).toBe('3 of 5 are here.')
