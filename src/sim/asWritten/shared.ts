@@ -1,68 +1,53 @@
 /** A rule that all designs had: promises live in memory only. */
-import { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { Fault, FaultPlan } from '../faultPlan'
-import { Random, streams } from '../random'
 import { asWritten } from './asWritten'
-import { onStage, openLab } from './lab'
+import { openLab } from './lab'
+import { plainFamily } from './labFamily'
 
-/** Virtual time of a run, ms. */
-const RUN_MS = 120_000
-const HEAL_MS = 118_000
-/** Three honest nodes, and one that shows two blocks at its turn. */
-const HONEST = [0, 1, 2]
-const LIAR = 3
-/** Each honest node loses its power about once a second, for less than the blink of an eye. */
-const CRASH_EVERY_MS = [500, 1500] as const
-const OFF_MS = [30, 60] as const
-/**
- * Votes travel long enough for a crash to fall between a vote and the certificate that it becomes
- * part of: what has a certificate is not voted on again.
- */
-const LATENCY_MS = [200, 1200] as const
+/** Virtual time of a run, and from block to block, ms: so far apart that the first height is over before the second is due. */
+const RUN_MS = 30_000
+const INTERVAL_MS = 10_000
+/** The line of every height. The last two are those who forget. */
+const [FIRST, SECOND, THIRD, FOURTH] = [0, 1, 2, 3]
 
-/**
- * A node that comes back votes at once, as written: hearing the others first hides most of what
- * forgetting does, and proves nothing.
- */
-class SpeaksAtOnce extends RankedRounds {
-  override listenUntil(): void {
-    // It does not listen.
-  }
-}
+const cutOff = (node: number, at: number, until: number, both: number[] = []): Fault => ({ kind: 'partition', left: [node], both, oneWay: false, at, until })
+const bothCrash = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
 
-function crashes(seed: number): FaultPlan {
-  const random = new Random(seed, streams.plan)
-  const faults: Fault[] = [{ kind: 'liar', node: LIAR, lie: 'equivocate', at: 0 }]
-  for (const node of HONEST) {
-    for (let at = 1000; at < HEAL_MS; at += random.between(...CRASH_EVERY_MS))
-      faults.push({ kind: 'crash', node, writes: 'lost', at, until: at + random.between(...OFF_MS) })
-  }
-  return faults
-}
+/** Nobody lies. Crashes at random times come to the same end, but in one of some thousand heights. */
+const PLAN: FaultPlan = [
+  // The first block is not heard, so the second gets three votes. Only its maker learns that.
+  cutOff(FIRST, 0, 12_000),
+  cutOff(THIRD, 0, 12_000, [SECOND]),
+  // The two forget that vote, and make the first block final.
+  ...bothCrash(11_800, 12_000),
+  cutOff(SECOND, 11_800, 21_300),
+  // They are off before their disks have that, and come back to a block that was built on the second.
+  ...bothCrash(14_000, 21_300),
+  cutOff(FIRST, 14_000, RUN_MS)
+]
 
 export const votesNotPersisted = asWritten({
   id: 'votes-not-persisted',
   family: 'all',
   seedRule: 'A node knows what it has voted for as long as it runs.',
   soundRule: 'A vote leaves the node after its row was read and written in one transaction (R6).',
-  seen: 'Nodes lose their power for a moment, come back and vote once more at the same height, for another block; one of four shows two blocks at its turn. In few runs, 1 of the seeds 1 to 60, that makes two blocks final.',
-  storedSeed: 19,
+  seen: 'Two of four vote for a block, lose their power, and make another one of that height final. After a second crash they go on from the first. Nobody has lied, and two blocks are final.',
+  storedSeed: 1,
   measures: {
-    broken: { label: 'promises broken until the first fork, or in 120 s', unit: '', expected: '> 0' },
-    forked: { label: 'heights with two final blocks, until the first one or 120 s', unit: '', expected: '> 0' },
+    broken: { label: 'promises broken until the first fork, or in 30 s', unit: '', expected: '> 0' },
+    forked: { label: 'heights with two final blocks, until the first one or 30 s', unit: '', expected: '> 0' },
     heights: { label: 'heights final', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(
       {
         seed,
-        nodes: HONEST.length + 1,
+        nodes: 4,
         endsAtFork: true,
-        family: onStage,
-        rounds: () => SpeaksAtOnce,
+        family: (config, genesis, { signers }) => plainFamily(config, genesis, () => signers.map(({ publicKey }) => ({ publicKey, ticket: publicKey }))),
         ...(soundRule ? {} : { mutant: { forgetVotes: true } }),
-        scenario: { byzantine: 1, virtualMs: RUN_MS, healAtMs: HEAL_MS, latencyMs: LATENCY_MS },
-        plan: crashes(seed)
+        scenario: { virtualMs: RUN_MS, healAtMs: RUN_MS, blockIntervalMs: INTERVAL_MS },
+        plan: PLAN
       },
       platform
     ).runUntil(RUN_MS)

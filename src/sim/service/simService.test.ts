@@ -32,7 +32,7 @@ describe('rules as written, for a lab', { timeout: 120_000 }, () => {
   })
 
   it('does not play the sound rule for whoever looks for a failure where there is none', async () => {
-    const holds = await service.asWritten({ asWritten: 'votes-not-persisted', seed: 1, seeks: true })
+    const holds = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
     expect(holds.ok && holds.value.failed).toEqual({ written: false, sound: false })
     const fails = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(fails.ok && fails.value.failed).toEqual({ written: true, sound: false })

@@ -6,8 +6,6 @@ import { Anew } from './anew'
 
 const platform = { fastVerify: null, trustOwn: true }
 const MOST_TRIED = 60
-/** One run in sixty shows it: a minute's work, and too much for here. */
-const RAREST = 'votes-not-persisted'
 const api = {
   asWritten: async ({ asWritten, seed }) => {
     const rule = AS_WRITTEN.find(({ id }) => id === asWritten)
@@ -20,7 +18,7 @@ const api = {
 describe('the search for a run in which a rule fails', () => {
   const rules = shareOf(
     'rules that are caught from a cold start',
-    AS_WRITTEN.flatMap(({ id }) => (id === RAREST ? [] : [id])),
+    AS_WRITTEN.map(({ id }) => id),
     3
   )
   it.each(rules)('finds one for %s, whatever it begins with', { timeout: 120_000 }, async rule => {
