@@ -26,6 +26,7 @@ import { state } from './state'
 import { sync } from './sync'
 import { tab } from './tab'
 import { tabCost } from './tabCost'
+import { tabLab } from './tabLab'
 import { tabSimulator } from './tabSimulator'
 import { tabTasks } from './tabTasks'
 import { witness } from './witness'
@@ -44,6 +45,7 @@ const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
   seats,
   simulator,
   lab,
+  'tab-lab': tabLab,
   'tab-simulator': tabSimulator,
   light,
   witness,
@@ -56,7 +58,7 @@ const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
 }
 
 /** These look at the page as it is built. */
-const IN_TABS = ['tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
+const IN_TABS = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })
 const names = values.only === undefined ? Object.keys(SUBJECTS) : [values.only]

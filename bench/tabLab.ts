@@ -1,0 +1,134 @@
+/** The lab as people use it, in Chromium: frames of a large room, winding through a long run, catching each rule that fails, and links against the same in Node. */
+import type { Browser, Page } from 'playwright-core'
+import { launchBrowser } from '../e2e/support/chromium'
+import { openPage, showScreen } from '../e2e/support/page'
+import { startStaticServer } from '../e2e/support/staticServer'
+import { MOST_NODES } from '../src/bridge/lab'
+import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { openSandbox } from '../src/platform/sandbox/quickjs'
+import { AS_WRITTEN } from '../src/sim/asWritten/index'
+import { linesOfLink } from '../src/sim/lab/linkRun'
+import { linkOfSeed } from '../src/sim/testing/links'
+import { median } from './measure'
+import { duration, figure, times } from './report'
+import type { Report, Row } from './report'
+
+const FRAME_MS = 1000 / 60
+/** Some five blocks. */
+const PLAYED_MS = 20_000
+/** Runs of more than a hundred thousand messages: a long one and a wide one. */
+const LONG_RUNS = [
+  { what: 'an hour of five nodes', query: 'n=5&t=3600000' },
+  { what: `half a minute of ${MOST_NODES} nodes`, query: `n=${MOST_NODES}&t=30000` }
+]
+/** To the start and the end, by blocks and by moments. */
+const WINDING = ['Home', 'End', ...'jjjjj.....k,,,,,']
+const WINDINGS = 5
+const WIND_AIM_MS = 200
+const CATCH_AIM_MS = 60_000
+const LINKS = 100
+/** To play an hour. */
+const PATIENCE_MS = 300_000
+
+/** In a browser that knows nothing yet. */
+async function inLab<T>(browser: Browser, url: string, body: (page: Page) => Promise<T>): Promise<T> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
+  try {
+    const page = await openPage(context, url)
+    await page.getByRole('slider', { name: 'Time', exact: true }).waitFor({ timeout: PATIENCE_MS })
+    return await body(page)
+  } finally {
+    await context.close()
+  }
+}
+
+/** As text, because what runs in the page must not be touched by what runs this file. */
+const FRAMES = `(async () => {
+  const frames = [await new Promise(requestAnimationFrame)]
+  while (frames.at(-1) < frames[0] + ${PLAYED_MS}) frames.push(await new Promise(requestAnimationFrame))
+  return frames.slice(1).map((at, i) => at - frames[i])
+})()`
+
+/** From a key to the frame after the one that shows it, ms. */
+const pressing = (key: string): string => `(async () => {
+  const begun = performance.now()
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}', bubbles: true }))
+  for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame)
+  return performance.now() - begun
+})()`
+
+const timeShown = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true }).getAttribute('aria-valuetext')
+
+async function play(page: Page): Promise<Row> {
+  const before = await timeShown(page)
+  await page.keyboard.press(' ')
+  const gaps = await page.evaluate<number[]>(FRAMES)
+  if ((await timeShown(page)) === before) throw new Error('the lab has not played')
+  const rate = (1000 * gaps.length) / gaps.reduce((sum, gap) => sum + gap, 0)
+  const late = gaps.filter(gap => gap > 1.5 * FRAME_MS).length
+  return {
+    what: `${MOST_NODES} nodes play for ${duration(PLAYED_MS)}`,
+    absolute: `${figure(rate)} frames a second, ${late} of ${gaps.length} late, the slowest ${duration(Math.max(...gaps))}`,
+    ratio: times((rate * FRAME_MS) / 1000)
+  }
+}
+
+async function wind(page: Page, what: string): Promise<Row> {
+  const waits: number[] = []
+  for (let i = 0; i < WINDINGS; i++) {
+    for (const key of WINDING) {
+      const before = await timeShown(page)
+      waits.push(await page.evaluate<number>(pressing(key)))
+      if (key.length > 1 && (await timeShown(page)) === before) throw new Error(`${key} has not wound ${what}`)
+    }
+  }
+  const slowest = Math.max(...waits)
+  return { what: `a key winds ${what}`, absolute: `median ${duration(median(waits))}, the slowest ${duration(slowest)}`, ratio: times(WIND_AIM_MS / slowest) }
+}
+
+/** Until the run that was found is on the screen, ms. */
+async function catchAnew(page: Page): Promise<number> {
+  const begun = performance.now()
+  await page.getByRole('button', { name: 'Catch it again in another run' }).click()
+  await page.waitForURL(/\/rule\/[\w-]+\/\d+$/, { timeout: PATIENCE_MS })
+  await page.getByText(`This is run ${page.url().split('/').at(-1)}.`).waitFor({ timeout: PATIENCE_MS })
+  return performance.now() - begun
+}
+
+async function compareLinks(page: Page): Promise<Row> {
+  for (let seed = 1; seed <= LINKS; seed++) {
+    const link = linkOfSeed(seed)
+    await showScreen(page, '#/lab/rules')
+    await page.getByRole('slider').waitFor({ state: 'detached' })
+    await showScreen(page, `#/lab?${link}`)
+    await page.getByRole('slider', { name: 'Time', exact: true }).waitFor()
+    await page.getByRole('button', { name: /^Rules:/ }).click()
+    const inPage = `four words: ${await page.getByText('This run in four words').locator('b').textContent()}`
+    const inNode = (await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)).at(-1)
+    if (inPage !== inNode) throw new Error(`The page says "${inPage}", Node "${inNode}": npm run sim -- --lab '${link}'`)
+  }
+  return { what: 'links with the same four words in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: times(1) }
+}
+
+export async function tabLab(): Promise<Report> {
+  const host = await startStaticServer()
+  const browser = await launchBrowser()
+  const lab = `${host.url}#/lab`
+  try {
+    const rows = [await inLab(browser, `${lab}?r=midnight.lowestHash&s=7&n=${MOST_NODES}&t=1990`, play)]
+    for (const { what, query } of LONG_RUNS) rows.push(await inLab(browser, `${lab}?r=midnight.lowestHash&s=7&${query}`, page => wind(page, what)))
+    const caught: number[] = []
+    for (const { id } of AS_WRITTEN) caught.push(await inLab(browser, `${lab}/rule/${id}`, catchAnew))
+    const slowest = Math.max(...caught)
+    rows.push({
+      what: `each of ${caught.length} rules that fail is caught anew`,
+      absolute: `median ${duration(median(caught))}, ${AS_WRITTEN[caught.indexOf(slowest)]!.id} ${duration(slowest)}`,
+      ratio: times(CATCH_AIM_MS / slowest)
+    })
+    rows.push(await inLab(browser, lab, compareLinks))
+    return { title: 'The lab in Chromium', ratioOf: 'as good as its aim', rows }
+  } finally {
+    await browser.close()
+    await host.stop()
+  }
+}
