@@ -32,6 +32,14 @@ const get = async (path: string): Promise<{ status: number; body: Record<string,
   return { status: answer.status, body: (await answer.json()) as Record<string, unknown>, headers: answer.headers }
 }
 
+/** On a crowded machine the answer before may have taken so long that the server rests. */
+const witnessOf = (id: string) =>
+  vi.waitFor(async () => {
+    const answer = await get(`/api/witness/${id}`)
+    expect(answer.status).not.toBe(429)
+    return answer
+  }, 10_000)
+
 describe('GET /api', () => {
   it('tells the status, to every origin', async () => {
     const { status, body, headers } = await get('/api/status')
@@ -112,10 +120,10 @@ describe('GET /api', () => {
   })
 
   it('hands out a block with its witness, and what came of running it without the state (T041)', async () => {
-    const found = await get('/api/witness/10')
+    const found = await witnessOf('10')
     expect(found.status).toBe(200)
     expect(found.body).toEqual({ networkId: 'a'.repeat(64), check: fakeCheck, witness: '07ff' })
-    const gone = await get('/api/witness/9')
+    const gone = await witnessOf('9')
     expect([gone.status, gone.body.code]).toEqual([404, 'state-gone'])
     const nonsense = await get('/api/witness/nonsense')
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-block-id'])
@@ -124,8 +132,7 @@ describe('GET /api', () => {
   it('knows the newest block by name: the final one, and the one below it where a check needs its successor', async () => {
     const [block, witness] = [vi.spyOn(fake, 'block'), vi.spyOn(fake, 'witness')]
     await get('/api/blocks/final')
-    // On a crowded machine the one before may have taken so long that the server rests.
-    await vi.waitFor(async () => expect((await get('/api/witness/final')).status).not.toBe(429), 10_000)
+    await witnessOf('final')
     expect([block.mock.lastCall, witness.mock.lastCall]).toEqual([[10], [9]])
   })
 
