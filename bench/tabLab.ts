@@ -14,15 +14,15 @@ import { duration, figure, times } from './report'
 import type { Report, Row } from './report'
 
 const FRAME_MS = 1000 / 60
-/** Some five blocks. */
-const PLAYED_MS = 20_000
+/** Some nine blocks: the slider's window moves on, and the run has to grow. */
+const PLAYED_MS = 40_000
 /** Runs of more than a hundred thousand messages: a long one and a wide one. */
 const LONG_RUNS = [
   { what: 'an hour of five nodes', query: 'n=5&t=3600000' },
   { what: `half a minute of ${MOST_NODES} nodes`, query: `n=${MOST_NODES}&t=30000` }
 ]
 /** To the start and the end, by blocks and by moments. */
-const WINDING = ['Home', 'End', ...'jjjjj.....k,,,,,']
+const WINDING = 'Home End j j j j j . . . . . k , , , , ,'.split(' ')
 const WINDINGS = 5
 const WIND_AIM_MS = 200
 const CATCH_AIM_MS = 60_000

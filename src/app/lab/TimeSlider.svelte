@@ -4,6 +4,7 @@
   import { useApp } from '../context'
   import type { Reel } from './reel.svelte'
   import { FINAL_VOTE } from './moment'
+  import { isSampled } from './painter'
   import { readPalette, watchPalette, type Palette } from './palette'
 
   /** The same picture, small: every block where it was made, every message as a hair. A real slider lies over it, for fingers and keys. */
@@ -20,7 +21,7 @@
   const AFTER = 0.3
   const TOP = 6
   /** Hairs beyond this number would be one grey band. */
-  const MOST_HAIRS = 4000
+  const MOST_HAIRS = 2500
 
   const trace = $derived(lab.trace!)
   let width = $state(0)
@@ -35,7 +36,9 @@
     return Math.max(LEAST_SHOWN, Math.min(MOST_SHOWN, Math.floor(width / BLOCK_PX))) * block
   })
   const place = $derived(scale.place(lab.at))
-  const x = (time: number) => ((scale.place(time) - begin) / length) * width
+  const x = (time: number, from = begin) => ((scale.place(time) - from) / length) * width
+  /** Where the canvas begins. It is two windows long, and is moved instead of painted anew while the window lies on it. */
+  const origin = $derived(Math.floor(begin / length) * length || 0)
 
   $effect(() => {
     const least = place - (1 - AFTER) * length
@@ -66,7 +69,7 @@
       if (palette === null || width === 0) return
       const height = canvas.clientHeight
       const ratio = devicePixelRatio || 1
-      ;[canvas.width, canvas.height] = [Math.round(width * ratio), Math.round(height * ratio)]
+      ;[canvas.width, canvas.height] = [Math.round(2 * width * ratio), Math.round(height * ratio)]
       const context = canvas.getContext('2d')
       if (context === null) return
       context.setTransform(ratio, 0, 0, ratio, 0, 0)
@@ -78,26 +81,25 @@
         context.stroke()
       }
       context.strokeStyle = palette.line
-      for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), width, lane(node))
+      for (let node = 0; node < trace.nodes; node++) stroke(0, lane(node), 2 * width, lane(node))
       const { messages: m } = trace
-      const [first, last] = [trace.sentBy(scale.time(begin)), trace.sentBy(scale.time(begin + length))]
-      const every = Math.ceil((last - first) / MOST_HAIRS)
+      const [first, last] = [trace.sentBy(scale.time(origin) - trace.longestWay), trace.sentBy(scale.time(origin + 2 * length))]
       context.lineWidth = 0.8
       context.globalAlpha = 0.55
-      for (let i = first; i < last; i += every) {
-        if (m.kind[i]! > FINAL_VOTE) continue
+      for (let i = first; i < last; i++) {
+        if (m.kind[i]! > FINAL_VOTE || !isSampled(i, MOST_HAIRS / (last - first))) continue
         const isLost = m.fate[i] !== 0
         context.strokeStyle = isLost ? palette.bad : palette.edge
         const share = isLost ? 0.5 : 1
         const [from, to] = [lane(m.from[i]!), lane(m.to[i]!)]
-        stroke(x(m.sentAt[i]!), from, x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share), from + (to - from) * share)
+        stroke(x(m.sentAt[i]!, origin), from, x(m.sentAt[i]! + (m.arriveAt[i]! - m.sentAt[i]!) * share, origin), from + (to - from) * share)
       }
       context.globalAlpha = 1
       for (const { blocks } of trace.heights.values())
         for (const block of blocks) {
           const { maker, madeAt } = trace.blocks[block]!
-          const at = x(madeAt)
-          if (at < -4 || at > width + 4) continue
+          const at = x(madeAt, origin)
+          if (at < -4 || at > 2 * width + 4) continue
           context.fillStyle = session.view.markOf(String(maker)).fill
           context.strokeStyle = palette.isDark ? palette.card : palette.ink
           context.lineWidth = 1
@@ -120,7 +122,9 @@
       </span>
     {/each}
   </div>
-  <canvas aria-hidden="true" {@attach theme} {@attach draw}></canvas>
+  <div class="hairs">
+    <canvas aria-hidden="true" style:translate="{Math.round(((origin - begin) / length) * width)}px" {@attach theme} {@attach draw}></canvas>
+  </div>
   <i style:left="{x(lab.at)}px"></i>
   {#if isBlind}<div class="veil" style:left="{x(lab.at) + 2}px"></div>{/if}
   <input
@@ -169,13 +173,18 @@
     border: 2px dashed var(--edge);
     color: var(--muted);
   }
-  canvas {
+  .hairs {
     position: absolute;
     inset: 36px 0 auto;
-    width: 100%;
-    height: 34px;
+    overflow: hidden;
     border-radius: 7px;
     background: var(--card);
+  }
+  canvas {
+    display: block;
+    width: 200%;
+    max-width: none;
+    height: 34px;
   }
   i {
     position: absolute;

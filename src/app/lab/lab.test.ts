@@ -5,6 +5,7 @@ import { LabRuns } from '../../sim/lab/labRuns'
 import { differenceOf } from './compare'
 import { laneOf, layoutOf } from './layout'
 import { flyingAt, indexOf, momentAt, nameOf } from './moment'
+import { isSampled } from './painter'
 import { sayMoment } from './say'
 import { TimeScale } from './timeScale'
 import { Trace } from './trace'
@@ -138,4 +139,13 @@ describe('the picture', () => {
       }
     }
   })
+})
+
+it('draws of many messages a fair share, and keeps those that it has while the share grows', () => {
+  const all = Array.from({ length: 49 * 500 }, (_, index) => index)
+  const [few, more] = [0.05, 0.1].map(share => all.filter(index => isSampled(index, share)))
+  expect(Math.abs(few.length / all.length - 0.05)).toBeLessThan(0.005)
+  expect(more).toEqual(expect.arrayContaining(few))
+  // A sender's messages lie in a row: every receiver comes up.
+  expect(new Set(few.map(index => index % 49)).size).toBe(49)
 })

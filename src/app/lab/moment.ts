@@ -62,15 +62,18 @@ class Count {
 
   constructor(readonly nodes: number) {}
 
+  /** The voter knows it, too. */
   add(block: number, voter: number, knower: number): void {
     let table = this.#known.get(block)
     if (table === undefined) this.#known.set(block, (table = new Uint8Array(this.nodes * this.nodes)))
-    table[knower * this.nodes + voter] = 1
+    table[voter * this.nodes + voter] = table[knower * this.nodes + voter] = 1
   }
 
   of(block: number | null, knower: number): number[] {
     const table = block === null ? undefined : this.#known.get(block)
-    return table === undefined ? [] : Array.from({ length: this.nodes }, (_, i) => i).filter(voter => table[knower * this.nodes + voter] === 1)
+    const voters: number[] = []
+    for (let voter = 0; table !== undefined && voter < this.nodes; voter++) if (table[knower * this.nodes + voter] === 1) voters.push(voter)
+    return voters
   }
 
   /** The block that most know of most votes for. */
@@ -90,18 +93,18 @@ const reachedBy = (places: HeightStory['final'], node: number, time: number): bo
 export function momentAt(trace: Trace, script: LabScript, time: number, story = storyAt(trace, time)): Moment {
   const { messages: m, nodes } = trace
   const end = trace.sentBy(time)
-  const [votes, finals, blocks] = [new Count(nodes), new Count(nodes), new Count(nodes)]
-  const counts = new Map([
-    [BLOCK, blocks],
-    [VOTE, votes],
-    [FINAL_VOTE, finals]
-  ])
+  const [votes, finals] = [new Count(nodes), new Count(nodes)]
+  /** By block: who has it. */
+  const holders = new Map(story?.blocks.map(block => [block, new Uint8Array(nodes)]))
   for (let i = story?.firstMessage ?? end; i < end; i++) {
-    const count = m.height[i] === story!.height ? counts.get(m.kind[i]!) : undefined
-    if (count === undefined) continue
-    const [block, from] = [m.block[i]!, m.from[i]!]
-    count.add(block, from, from)
-    if (m.arriveAt[i]! <= time && m.fate[i] === ARRIVED) count.add(block, from, m.to[i]!)
+    const [kind, block, from] = [m.kind[i]!, m.block[i]!, m.from[i]!]
+    if (m.height[i] !== story!.height || kind > FINAL_VOTE) continue
+    // Its sender knows it in any case.
+    const to = m.arriveAt[i]! <= time && m.fate[i] === ARRIVED ? m.to[i]! : from
+    if (kind === BLOCK) {
+      const has = holders.get(block)
+      if (has !== undefined) has[from] = has[to] = 1
+    } else (kind === VOTE ? votes : finals).add(block, from, to)
   }
   const won = story === null ? undefined : [...story.proved.values()].find(({ at }) => at <= time)
   const leader = won?.block ?? votes.leader()
@@ -113,7 +116,7 @@ export function momentAt(trace: Trace, script: LabScript, time: number, story = 
       finals: finals.of(leader, node),
       isProved: isFinal || (story !== null && reachedBy(story.proved, node, time)),
       isFinal,
-      blocks: (story?.blocks ?? []).filter(block => blocks.of(block, node).length > 0)
+      blocks: (story?.blocks ?? []).filter(block => holders.get(block)![node] === 1)
     }
   })
   return { at: time, story, leader, seats, flying: flyingAt(trace, time), split: splitAt(script, time)?.left ?? null }

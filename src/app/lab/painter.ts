@@ -30,14 +30,17 @@ const LOST_AT = 0.5
 const TAIL = 0.2
 /** With more messages in sight than this, lanes show lines without their ends: they would be one grey band. */
 const MOST_BEADS = 700
-/** Beyond so many in the lanes, and under way in the ring, only each second, third … is drawn: a sample tells as much, and a frame has time for it. */
-const MOST_WAYS = 900
-const MOST_FLYING = 260
+/** Beyond so many in the lanes, and under way in the ring, only some are drawn: a sample tells as much, and a frame has time for it. */
+const MOST_WAYS = 650
+const MOST_FLYING = 200
 const CHANGED = FATES.indexOf('changed')
 const RAIL = 6
 const FULL_TURN = 2 * Math.PI
 
 const between = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share })
+
+/** Whether a message is among this share of all. It stays so from frame to frame, and no sender or receiver is preferred. */
+export const isSampled = (index: number, share: number): boolean => (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < share
 
 /** How far a message has got, and whether it is stuck there. */
 function wayOf({ messages: m }: Trace, index: number, time: number): { share: number; isStuck: boolean } {
@@ -61,10 +64,7 @@ export function paint(context: CanvasRenderingContext2D, picture: Picture): void
   paintLanes(context, picture)
   paintSlice(context, picture)
   const { flying } = picture.moment
-  const every = Math.ceil(flying.length / MOST_FLYING)
-  flying.forEach((index, i) => {
-    if (i % every === 0 || index === picture.chosen) paintFlying(context, picture, index)
-  })
+  for (const index of flying) if (isSampled(index, MOST_FLYING / flying.length) || index === picture.chosen) paintFlying(context, picture, index)
   picture.layout.nodes.forEach((_, node) => paintHalo(context, picture, node))
   if (picture.moment.split !== null) paintTear(context, picture, picture.moment.split)
 }
@@ -127,9 +127,9 @@ function paintLanes(context: CanvasRenderingContext2D, picture: Picture): void {
   const { messages: m } = trace
   const [begin, stop] = [trace.sentBy(first - trace.longestWay - 1), trace.sentBy(last)]
   const hasBeads = stop - begin <= MOST_BEADS
-  // A number that divides no room: else always the same nodes' messages would be drawn.
-  const every = Math.ceil((stop - begin) / MOST_WAYS) | 1
-  for (let i = begin; i < stop; i++) if (m.kind[i]! <= FINAL_VOTE && (i % every === 0 || i === picture.chosen)) paintWay(context, picture, along, i, hasBeads)
+  const share = MOST_WAYS / (stop - begin)
+  for (let i = begin; i < stop; i++)
+    if (m.kind[i]! <= FINAL_VOTE && (isSampled(i, share) || i === picture.chosen)) paintWay(context, picture, along, i, hasBeads)
   for (const { struckAt, proved, final } of trace.heights.values()) {
     if (struckAt > last || struckAt < first - 10_000) continue
     for (const [node, { at }] of proved) if (at >= first && at <= last) paintBar(context, picture, along(at), node, at <= moment.at)
@@ -182,7 +182,7 @@ function paintWay(context: CanvasRenderingContext2D, picture: Picture, along: (t
   const isPale = kind[i] === BLOCK && block[i] !== moment.leader && trace.heights.get(trace.messages.height[i]!) === moment.story
   const colour = i === chosen ? palette.accent : palette.isDark ? marks[from[i]!]!.fill : palette.muted
   context.globalAlpha = i === chosen ? 1 : (isPale ? 0.16 : palette.isDark ? 0.4 : 0.5) * (hasBeads ? 1 : 0.45)
-  const width = i === chosen ? 3 : kind[i] === BLOCK ? 1.2 : 1
+  const width = i === chosen ? 3 : kind[i] === BLOCK && hasBeads ? 1.2 : 1
   const { at } = moment
   if (sentAt[i]! < at)
     line(context, pointOf(layout, along(sentAt[i]!), a), pointOf(layout, ends <= at ? along(ends) : layout.from, across(Math.min(ends, at))), colour, width)
@@ -241,7 +241,9 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   else context.fillRect(from, 0, to - from, height)
   for (const along of [from, to]) line(context, pointOf(layout, along, 0), pointOf(layout, along, isTall ? width : height), palette.accent, 2.5)
   context.setLineDash([1, 7])
-  layout.nodes.forEach((_, node) => line(context, pointOf(layout, from, laneOf(layout, node)), pointOf(layout, to, laneOf(layout, node)), palette.line, 1.5))
+  // The threads of many would be a grid of dots that leads no eye.
+  if (trace.nodes < MANY)
+    layout.nodes.forEach((_, node) => line(context, pointOf(layout, from, laneOf(layout, node)), pointOf(layout, to, laneOf(layout, node)), palette.line, 1.5))
   context.setLineDash([])
   const face = radius * 0.66
   context.beginPath()
