@@ -90,6 +90,20 @@ describe('the lab', () => {
       expect(await audit(page, 'all rules side by side')).toEqual([])
     }))
 
+  it.each([false, true])('keeps the picture in its place whatever the headline says, on a phone: %s', phone =>
+    report('the picture of the lab stays', async () => {
+      const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
+      const [places, lines] = [new Set<number>(), new Set<number>()]
+      for (const key of `k${'.'.repeat(60)}k.....`) {
+        await page.keyboard.press(key)
+        places.add((await page.locator('.stage').boundingBox())!.y)
+        lines.add((await heading(page).boundingBox())!.height)
+      }
+      expect(lines.size).toBeGreaterThan(1)
+      expect([...places]).toHaveLength(1)
+    })
+  )
+
   it('plays a link as Node does, with what was done in it', () =>
     report('a link to a run', async () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'

@@ -16,6 +16,7 @@ import { startServer } from '../e2e/support/server'
 import type { RunningServer } from '../e2e/support/server'
 import { waitFor } from '../e2e/support/wait'
 import { Camera } from './lib/camera'
+import { photographLab } from './lib/labPictures'
 import { encodeFilm, film } from './lib/movingPicture'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -272,6 +273,8 @@ async function photographTroubles(camera: Camera, server: RunningServer, tabs: r
 
 async function photographAll(camera: Camera, browser: Browser, server: RunningServer): Promise<void> {
   const { url } = server
+  await photographLab(camera, await newContext(browser, url), url)
+  if (camera.isDone()) return
   await photographPractice(camera, browser, url)
   if (camera.isDone()) return
   const tabs = [await joinTab(await newContext(browser, url), url)]

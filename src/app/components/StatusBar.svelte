@@ -5,14 +5,14 @@
   import Why from './Why.svelte'
 
   /** Always there: connection, height, final height, and whether this node votes. */
-  const { session } = useApp()
+  const { session, router } = useApp()
 
   const status = $derived(session.view.status)
   const peers = $derived(new Set(session.node.peers.flatMap(({ peerId, cut }) => (cut ? [] : [peerId]))).size)
   const scheduled = $derived(session.live ? status?.room.scheduled : null)
 </script>
 
-<section class={['status', session.tab.phase === 'simulation' && 'practice']} aria-label={t.statusBar.label}>
+<section class={['status', session.tab.phase === 'simulation' && ['practice', router.route.screen === 'lab' && 'aside']]} aria-label={t.statusBar.label}>
   <ul>
     {#if session.tab.phase === 'live' && status}
       <li class={['link', peers > 0 && 'up']}>{t.statusBar.peers(peers)}</li>
@@ -59,6 +59,10 @@
     padding-inline: var(--gap-4);
     font-size: var(--step-small);
     font-variant-numeric: tabular-nums;
+  }
+  /* The lab has runs of its own: the practice room's numbers would be taken for theirs. */
+  .aside {
+    visibility: hidden;
   }
   ul {
     display: flex;

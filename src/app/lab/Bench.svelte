@@ -191,7 +191,7 @@
     </div>
     {#if verdict !== null && ask === undefined}<Coach level={goal} {verdict} {moves} {guess} />{/if}
   {:else}
-    <div>
+    <div class={{ fixed: shows !== 'run' }}>
       <h1 tabindex="-1" aria-live={lab.isPlaying ? 'off' : 'polite'}>
         {shows === 'run' ? (said?.head ?? labText.loading) : labText.rows[shows === 'both' ? 'both' : 'heading']}
       </h1>

@@ -61,6 +61,7 @@
   ul {
     display: grid;
     gap: var(--gap-1);
+    margin-top: var(--gap-2);
   }
   li button {
     display: flex;

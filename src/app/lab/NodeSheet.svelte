@@ -78,11 +78,11 @@
   <div class="deeds">
     {#if out !== null}<button class="button wide" type="button" onclick={() => stop(out)}>{labText.node.back} <kbd>O</kbd></button>
     {:else}
-      <button class="button wide" type="button" onclick={() => add(deeds.o)}>{labText.node.off} <kbd>O</kbd></button>
+      <button class="button" type="button" onclick={() => add(deeds.o)}>{labText.node.off} <kbd>O</kbd></button>
       {#if slow}<button class="button" type="button" onclick={() => stop(slow)}>{labText.node.fast} <kbd>S</kbd></button>
       {:else}<button class="button" type="button" onclick={() => add(deeds.s)}>{labText.node.slow} <kbd>S</kbd></button>{/if}
       <button class="button" type="button" onclick={() => add(deeds.f)}>{labText.node.forget} <kbd>F</kbd></button>
-      <button class="button wide" type="button" onclick={() => lab.act(torn(lab.script, node, lab.at))}
+      <button class="button" type="button" onclick={() => lab.act(torn(lab.script, node, lab.at))}
         >{moment.split === null ? labText.node.alone : labText.node.across} <kbd>T</kbd></button
       >
       <p class="muted small">{labText.node.cheat}</p>

@@ -185,7 +185,7 @@
   }
   @media (max-width: 719px) {
     .stage {
-      height: clamp(20rem, 100dvh - 24.5rem - var(--below, 0rem), 38rem);
+      height: clamp(20rem, 100dvh - 25.25rem - var(--below, 0rem), 38rem);
     }
   }
   canvas,
@@ -244,10 +244,9 @@
     font-variant-numeric: tabular-nums;
     line-height: 1.2;
     white-space: nowrap;
-    text-shadow:
-      0 0 3px var(--card),
-      0 0 3px var(--card),
-      0 0 3px var(--card);
+    padding: 0 0.3em;
+    border-radius: 99px;
+    background: var(--card);
   }
   .node span.above {
     top: auto;

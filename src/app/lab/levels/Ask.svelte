@@ -5,7 +5,7 @@
   let { ask, onanswer }: { ask: readonly string[]; onanswer: (guess: number) => void } = $props()
 </script>
 
-<section class="sheet" aria-labelledby="ask">
+<section class="sheet stack" aria-labelledby="ask">
   <p class="muted small">{levelText.first}</p>
   <h2 id="ask">{ask[0]}</h2>
   <div class="stack">

@@ -1,0 +1,35 @@
+/** The states of the lab, for `npm run screenshots`. */
+import type { BrowserContext } from 'playwright-core'
+import { openPage } from '../../e2e/support/page'
+import type { Camera } from './camera'
+
+const RUN = 'r=midnight.lowestHash&s=7'
+const PICTURE = '.stage .node'
+
+/** Where each state is, which keys and buttons lead to it from there, and by what it is known. */
+const STATES: readonly { name: string; path: string; keys?: string; buttons?: readonly string[]; ready?: string }[] = [
+  { name: 'lab', path: '' },
+  { name: 'lab-many', path: `?${RUN}&n=50&t=4130` },
+  { name: 'touch-node', path: '', keys: 'n' },
+  { name: 'touch-message', path: '', keys: 'm' },
+  { name: 'lab-torn', path: `?${RUN}&n=5&t=6090&a=split.0-1.5900` },
+  { name: 'whatif', path: '', keys: 'no', buttons: ['See both'], ready: '[role=slider], input[type=range]' },
+  { name: 'compare', path: '', buttons: ['All rules side by side'], ready: '[aria-label="Time: Vision"]' },
+  { name: 'level', path: '/level/6' },
+  { name: 'level-map', path: '/levels', ready: 'main h2' },
+  { name: 'lessons', path: '/lessons', ready: 'main li' },
+  { name: 'rule', path: '/rule/votes-not-persisted' }
+]
+
+export async function photographLab(camera: Camera, context: BrowserContext, url: string): Promise<void> {
+  for (const { name, path, keys = '', buttons = [], ready = PICTURE } of STATES) {
+    if (camera.only?.includes(name) === false) continue
+    const page = await openPage(context, `${url}/#/lab${path}`)
+    if (keys !== '' || buttons.length > 0) await page.locator(PICTURE).first().waitFor()
+    for (const key of keys) await page.keyboard.press(key)
+    for (const button of buttons) await page.getByRole('button', { name: button }).click()
+    await camera.take(page, name, ready)
+    await page.close()
+  }
+  await context.close()
+}
