@@ -1,6 +1,6 @@
 /**
  * The simulator where people use it: in a worker of a Chromium tab, with the real random function and every different signature verified by the platform. A calm network of
- * honest nodes at the family's own pace and at the two seconds of a playground, once, after one run that warms the compiler up.
+ * honest nodes with a block every ten seconds and every two, once. Each run has a new worker, and its start, the keys and the plots count.
  */
 import type { Browser } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
@@ -12,10 +12,15 @@ import { figure, times } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
-const SIZES = [50, 100]
-/** Virtual seconds that are timed: some heights of the slowest family. */
-const VIRTUAL_S = 60
-const PLAYGROUND_MS = 2000
+/** A minute is mostly a beginning; five reach past the first snapshots where blocks come quickly. */
+const RUNS = [
+  { nodes: 50, virtualSeconds: 60 },
+  { nodes: 100, virtualSeconds: 60 },
+  { nodes: 100, virtualSeconds: 300 }
+]
+/** Vision's own pace is the quick one, that of the others the slow one. */
+const INTERVALS_MS = [10_000, 2000]
+/** Has the page load the worker's files. */
 const WARM_UP: SimRun = { family: 'vision', seed: 1, nodes: 10, virtualSeconds: 60 }
 /** Time between two looks at the threads: the worker ends with its run, and its time is gone with it. */
 const LOOK_MS = 200
@@ -51,14 +56,14 @@ export async function tabSimulator(): Promise<Report> {
     }
     await run(WARM_UP)
     const rows: Row[] = []
-    for (const nodes of SIZES) {
+    for (const { nodes, virtualSeconds } of RUNS) {
       for (const family of FAMILIES) {
-        for (const blockIntervalMs of new Set([family.defaultConfig(0).blockIntervalMs, PLAYGROUND_MS])) {
+        for (const blockIntervalMs of INTERVALS_MS) {
           const { finalHeight, messages, virtualMs, wallMs, busyMs, signaturesVerified } = await run({
             family: family.name,
             seed: 1,
             nodes,
-            virtualSeconds: VIRTUAL_S,
+            virtualSeconds,
             blockIntervalMs
           })
           const thread =
@@ -66,7 +71,7 @@ export async function tabSimulator(): Promise<Report> {
               ? ''
               : `, ${times(virtualMs / busyMs)} by the thread’s own time (${figure((busyMs * 1000) / messages)} µs a message, ${Math.round((100 * busyMs) / wallMs)} % of the wall)`
           rows.push({
-            what: `${family.name}, ${nodes} nodes, a block every ${blockIntervalMs / 1000} s, ${finalHeight} final`,
+            what: `${family.name}, ${nodes} nodes, ${virtualSeconds} s, a block every ${blockIntervalMs / 1000} s, ${finalHeight} final`,
             absolute: `${figure(messages / 1000)} thousand messages, ${signaturesVerified} signatures${thread}`,
             ratio: times(virtualMs / wallMs)
           })
