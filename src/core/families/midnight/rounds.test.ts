@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { Random } from '../../../sim/random'
 import { concat, equalBytes, toHex, u32le } from '../../bytes'
 import { BlockTree, genesisHeader, rootEntry } from '../../chain/blockTree'
 import type { BlockEntry } from '../../chain/blockTree'
@@ -310,4 +311,30 @@ describe('the vote limit', () => {
     expect(room.agreed(others).length).toBeGreaterThanOrEqual(14)
     room.agreed()
   })
+})
+
+it('R3: who asks the rules only for those headers that can matter wants the same bodies at the same times', () => {
+  const size = 12
+  const { network, seats } = new Room({ size, mode: LOWEST_HASH })
+  const root = seats[0].tree.final
+  const blocks = seats.map((_, rank) => makeBlock(network, root, { rank, timestamp: TEST_TIME + INTERVAL }))
+  let spared = 0
+  for (let seed = 1; seed <= 30; seed++) {
+    const random = new Random(seed)
+    const [quick, thorough] = [0, 1].map(() => {
+      const tree = new BlockTree(network.rules, rootEntry(root.hashBytes, root.header, root.state))
+      return new RankedRounds(tree, { self: new Uint8Array(32) }, TEST_TIME)
+    })
+    const waiting = [...blocks]
+    for (let now = TEST_TIME + INTERVAL; waiting.length > 0; now += random.between(1, SLOT / 2)) {
+      const [block] = waiting.splice(random.below(waiting.length), 1)
+      const transactions = random.chance(100) ? block.transactions : null
+      for (const rounds of [quick, thorough]) rounds.noteBlock(addBlock(rounds.tree, { ...block, transactions }, now))
+      thorough.touch()
+      if (!quick.isDue(now)) spared++
+      const [seen, expected] = [quick, thorough].map(rounds => [rounds.advance(now).wakeAt, rounds.missingBodies()])
+      expect(seen, `seed ${seed}`).toEqual(expected)
+    }
+  }
+  expect(spared).toBeGreaterThan(30)
 })
