@@ -146,9 +146,10 @@ export class Checkers {
   /** A node writes something, before it is in its store: a final block, a snapshot. */
   committed(node: number, batch: CommitBatch, store: StoreView): void {
     const { final } = batch
-    // Somebody was told of it before the authority lost its disk.
+    // Somebody was told of it before the authority lost its disk, unless votes have made the same block final.
+    const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
     const [told] = this.#forgotten.filter(({ hash, height }) => hash === final?.hash && height > this.height)
-    if (told !== undefined) this.anchored(told)
+    if (told !== undefined && !isByVotes) this.anchored(told)
     if (this.#isAnchoredSince(node, batch)) return
     if (batch.snapshot !== null) this.#checkSnapshot(node, batch.snapshot, store)
     if (final !== null) this.#checkFinal(node, final, batch, store)
@@ -157,8 +158,7 @@ export class Checkers {
     // Now that the states on the way are known: behind a leak (R12) no earlier one names the set.
     for (const certificate of batch.certificates) this.#checkQuorum(node, certificate)
     if (final === null || batch.snapshot !== null || this.#anchors.some(({ hash }) => hash === final.hash)) return
-    if (!batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final.hash))
-      throw new Violation('S3', `node ${node} made ${final.height} final without a certificate`)
+    if (!isByVotes) throw new Violation('S3', `node ${node} made ${final.height} final without a certificate`)
   }
 
   /** S2: a node writes its final block once more only because the authority's anchor has come to it, and then nothing else. */

@@ -18,7 +18,9 @@ const FOUND = [
   ['S1: an authority that has lost its disk anchors a height anew, while the one who holds its first anchor is cut off', 'chaos', 74009, 7],
   ['L1: it waits for them for ever, and meanwhile the promises to rest that it needs run out', 'vision', 75116, 7],
   ['L2: transactions that a busy agent never handed on, where blocks take 10 s', 'midnight', 20026, null, 10_000],
-  ['L2: the same', 'spacetime', 20025, null, 10_000]
+  ['L2: the same', 'spacetime', 20025, null, 10_000],
+  ['S1: an authority that has voted further up before a restart anchors alone, where a larger set goes on without it', 'vision', 20128],
+  ['a forgotten anchor, whose block votes have made final since, is no anchor', 'vision', 20050]
 ] as const
 
 it.each(shareOf('seeds that long runs have found', FOUND, 1))('%s (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {

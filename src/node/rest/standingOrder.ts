@@ -181,10 +181,12 @@ export class StandingOrder {
     return this.desk.tree.final.state!.config.slotMs
   }
 
-  /** Every set that could make something final at the present height or the next one. */
+  /** Every set that could make something final at the present height or the next one. After a start this node may have voted further up, where its rest begins: the others may have got as far. */
   #sets(): ValidatorSet[] {
     const { rounds, tree } = this.desk
-    const sets = new Set([...rounds.possibleSets(rounds.round), ...rounds.possibleSets(rounds.round + 1)])
+    const sets = new Set<ValidatorSet>()
+    const highest = Math.max(rounds.round, rounds.rest?.from ?? 0) + 1
+    for (let height = rounds.round; height <= highest; height++) for (const set of rounds.possibleSets(height)) sets.add(set)
     return sets.size > 0 ? [...sets] : [tree.final.state!.sets.at(-1)!]
   }
 
