@@ -117,6 +117,11 @@ describe('the record of a long run', () => {
     expect(seeds).toEqual([[[1000, 'log 1000']], [[1000 + 2 * SLICE_SEEDS, `log ${1000 + 2 * SLICE_SEEDS}`]], [[1000, 'log 1000']]])
   })
 
+  it('takes no failed seed as a sample: once it is mended its history is another, and its slice has to be run again', () => {
+    expect(samplesOf(runOf(after([ended(1000, 'S1')])), 0)).toEqual([])
+    expect(samplesOf(runOf(after([ended(1000), ended(1001, 'S1')])), 0)).toMatchObject([{ seed: 1000 }])
+  })
+
   it('begins again as a whole, or with one family only: what the others have run still holds', () => {
     const earlier = runOf(after([ended(1000), ended(1001, 'S1')]), newProgress(campaign('vision', SLICE_SEEDS), 1000))
     note(earlier.plan[1]!, 0, ended(1000))

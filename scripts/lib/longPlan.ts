@@ -209,10 +209,12 @@ export interface Sample {
   logHash: string
 }
 
-/** One begun slice of each campaign, another one for each `turn`: running their first seeds tells whether the record speaks of this code. */
+/** One begun slice of each campaign, another one for each `turn`: running their first seeds tells whether the record speaks of this code. A failed seed tells nothing: its mend changes its history. */
 export function samplesOf({ plan }: LongRun, turn: number): Sample[] {
-  return plan.flatMap(({ campaign, firstSeed, slices }) => {
-    const begun = slices.map(({ done, first }, slice) => ({ done, first, seed: firstSeed + slice * sliceSeeds(campaign) })).filter(({ done }) => done > 0)
+  return plan.flatMap(({ campaign, firstSeed, slices, failures }) => {
+    const begun = slices
+      .map(({ done, first }, slice) => ({ done, first, seed: firstSeed + slice * sliceSeeds(campaign) }))
+      .filter(({ done, seed }) => done > 0 && !failures.some(failure => failure.seed === seed))
     const sample = begun[turn % Math.max(1, begun.length)]
     return sample === undefined ? [] : [{ campaign, seed: sample.seed, logHash: sample.first }]
   })
