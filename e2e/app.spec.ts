@@ -275,7 +275,7 @@ describe('one visitor', () => {
       await page.getByRole('heading', { name: `Block #${registered}` }).waitFor()
       const text = await page.locator('main').innerText()
       expect(text).toContain(`registers as ${name}`)
-      expect(text).toMatch(/Finalisation: \d+ of \d+ votes/)
+      expect(text).toMatch(/Finalisation: (1 of 1 vote|\d+ of \d+ votes)\n/)
       expect(text).not.toContain('No quorum has voted for this block')
       expect(text).toMatch(/State root\s+[0-9a-f]{64}/)
       expect(text).toMatch(/Transactions root\s+[0-9a-f]{64}/)
