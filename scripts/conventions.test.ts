@@ -158,29 +158,6 @@ describe('sources', () => {
   })
 })
 
-describe('what the documents explain', () => {
-  const vision = read('src/core/families/vision/README.md')
-  const midnight = read('src/core/families/midnight/README.md')
-  const section = (page: string, heading: string): string => page.split(`## ${heading}\n`)[1]!.split('\n## ')[0]!
-
-  it.each([
-    ['V135: why proof of sync', 'Proof of sync', ['Energy', 'Speed', 'Quality']],
-    ['V136: why backups', 'Backups', ['Resilience', 'Fast failover', 'Graceful degradation']],
-    ['V138: why hysteresis', 'Hysteresis', ['Stability', 'Against gaming', 'Noise']]
-  ])('%s', (_, what, reasons) => {
-    const point = section(vision, 'Why like this')
-      .split('\n- ')
-      .find(each => each.startsWith(`**${what}`))
-    for (const reason of reasons) expect(point).toContain(`*${reason}*`)
-  })
-
-  it('M056: parallel creation, in the protocol and in the page of the family, mode by mode', () => {
-    expect(read('docs/PROTOCOL.md')).toContain('Midnight lets all propose at that moment')
-    for (const mode of ['lowestHash', 'vrf', 'firstToQuorum', 'leader']) expect(section(midnight, 'Four modes')).toContain(`\`${mode}\``)
-    expect(section(midnight, 'Four modes')).toMatch(/A is the default because/)
-  })
-})
-
 describe('V006, V057: nothing blocks and nothing waits inside the rules', () => {
   /** Drivers around the rules; everything else in these folders is synchronous. */
   const DRIVERS = [

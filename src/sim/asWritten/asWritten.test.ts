@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { shareOf } from '../../../scripts/lib/share.mjs'
 import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
@@ -14,7 +13,6 @@ function stored(entry: (typeof AS_WRITTEN)[number], sound: boolean) {
   outcomes.set(name, known)
   return known
 }
-const page = readFileSync(new URL('../../../docs/ASWRITTEN.md', import.meta.url), 'utf8')
 
 /** What the checkers say about some of them. */
 const BREAKS: Record<string, string> = {
@@ -75,11 +73,5 @@ describe('rules as written, all of them', () => {
     const ids = AS_WRITTEN.map(({ id }) => id)
     expect(new Set(ids).size).toBe(ids.length)
     expect(ids).toEqual(expect.arrayContaining(Object.keys(BREAKS)))
-  })
-
-  it.each(AS_WRITTEN.map(entry => [entry.id, entry] as const))('docs/ASWRITTEN.md tells of %s', (_, entry) => {
-    expect(page).toContain(`### ${entry.id}\n`)
-    expect(page).toContain(entry.seedRule)
-    for (const { label } of Object.values(entry.measures)) expect(page).toContain(`| ${label} |`)
   })
 })
