@@ -4,7 +4,6 @@
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { status, waitForStatus } from './support/node'
@@ -241,7 +240,7 @@ describe('an agent', () => {
     }))
 
   const hostile = Object.entries(HOSTILE).map(([name, source]) => ({ name, source }))
-  it.each(shareOf('hostile scripts in a real tab', hostile, 3))('the hostile script $name harms itself, and the node goes on', ({ name, source }) =>
+  it.each(hostile)('the hostile script $name harms itself, and the node goes on', ({ name, source }) =>
     report(`hostile ${name}`, async () => {
       const before = await settledAgent(page)
       await runScript(page, source)

@@ -1,7 +1,6 @@
 /** Every level and every lesson of the lab from its first question to its end, as somebody goes through them who has no mouse, and as somebody does with a finger on a phone. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
 import { openPage } from './support/page'
@@ -265,7 +264,7 @@ describe('the course of the lab', () => {
       [thing, 'by touch']
     ])
   const levels = both(Object.keys(WAYS).map((name, i) => `${i + 1}, ${name}`))
-  it.each(shareOf('levels of the lab, by keys and by touch', levels, 6))('level %s, is solved %s', (title, by) =>
+  it.each(levels)('level %s, is solved %s', (title, by) =>
     report(`level ${title} ${by}`, async () => {
       const [number, name] = title.split(', ') as [string, string]
       const hands = await visit(`#/lab/level/${number}`, by === 'by touch')
@@ -285,7 +284,7 @@ describe('the course of the lab', () => {
   )
 
   const lessons = both(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
-  it.each(shareOf('lessons, by keys and by touch', lessons, 4))('lesson %s, is done %s, whatever is answered', (title, by) =>
+  it.each(lessons)('lesson %s, is done %s, whatever is answered', (title, by) =>
     report(`lesson ${title} ${by}`, async () => {
       const hands = await visit(`#/lab/lesson/${title}`, by === 'by touch')
       const open = page.getByRole('radio').and(page.locator(':enabled'))

@@ -10,7 +10,6 @@ import { promisify } from 'node:util'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { programFile } from '../scripts/lib/programs.mjs'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { sharedBrowser } from './support/chromium'
 import { joinTab, status, waitForStatus } from './support/node'
 import { openPage } from './support/page'
@@ -143,7 +142,7 @@ async function chainOf(page: Page, from: number, count: number): Promise<Place[]
   )
 }
 
-describe.each(shareOf('rules that a room in real tabs begins with and changes to', ROOMS, 1))('a room that begins with %s and changes to %s', (...rules) => {
+describe.each(ROOMS)('a room that begins with %s and changes to %s', (...rules) => {
   let room: Room
   beforeAll(async () => {
     room = await Room.open(written(rules[0]))
@@ -184,7 +183,7 @@ describe('one seed, one history', () => {
         ['vision', 6],
         ['spacetime', 7]
       ] as const
-      for (const [family, seed] of shareOf('families whose simulation a tab repeats', SEEDS, 1)) {
+      for (const [family, seed] of SEEDS) {
         const settings = { family, seed, nodes: 4, byzantine: 1, faults: true, virtualSeconds: 120, blockIntervalMs: 2000 }
         const said = ['--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
         const [inTab, { stdout }] = await Promise.all([

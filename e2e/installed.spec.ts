@@ -2,7 +2,6 @@
 import { copyFile, readdir } from 'node:fs/promises'
 import { join as path } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { sharedBrowser } from './support/chromium'
 import { install } from './support/installed'
 import type { Source } from './support/installed'
@@ -16,7 +15,7 @@ const FINAL_MS = 60_000
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
 
-  it.each(shareOf('sources of the installed package', sources, 1))('from %s serves a room whose blocks become final, and keeps it', async source => {
+  it.each(sources)('from %s serves a room whose blocks become final, and keeps it', async source => {
     const installed = await install(source)
     const context = await (await sharedBrowser()).newContext()
     const pages: Awaited<ReturnType<typeof openPage>>[] = []

@@ -1,7 +1,6 @@
 /** The key of a tab's agent under a passphrase: what lies on the disk, what a start asks for, what a lost passphrase costs, and that a crash in the middle costs nothing. */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { keyOnDisk } from './support/disk'
 import { crashTab } from './support/interference'
 import { join, joinTab, status, waitForStatus } from './support/node'
@@ -72,7 +71,7 @@ describe.concurrent('T085: a key under a passphrase', () => {
       let known = OLD
       await putUnder(pages[0]!, known)
       // Before, around and after the write: the change takes some tenths of a second.
-      for (const pause of shareOf('moments at which a tab crashes while a passphrase changes, ms', [50, 700, 1400], 1)) {
+      for (const pause of [50, 700, 1400]) {
         const next = known === OLD ? NEW : OLD
         await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [known, next] as const)
         await pages[0]!.waitForTimeout(pause)

@@ -8,7 +8,6 @@ import { join } from 'node:path'
 import { deflateSync } from 'node:zlib'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { sharedBrowser } from './support/chromium'
 import { status, waitForStatus } from './support/node'
 import { consoleOf, openPage, showScreen, watchRequests } from './support/page'
@@ -241,7 +240,7 @@ describe('memes', () => {
         await page.getByTestId('meme-count').filter({ hasText: 'on this chain' }).waitFor()
       }
       const seen: number[] = []
-      const timed = shareOf('memes whose way to the other tabs is timed', [...Array(TIMED).keys()], 2)
+      const timed = [...Array(TIMED).keys()]
       for (const i of timed) {
         const text = `timed meme number ${i} of ${TIMED}`
         const at = Date.now()
@@ -355,7 +354,7 @@ function bomb(side: number): Buffer {
 }
 
 describe('hostile memes (F-37)', () => {
-  const payloads = shareOf('hostile texts for every field', PAYLOADS, 17)
+  const payloads = PAYLOADS
   const untouched = async (page: Page) => {
     const watched = await page.evaluate(() => {
       const { pwned, violations } = globalThis as unknown as Watched

@@ -14,7 +14,6 @@ import type { Browser, Page } from 'playwright-core'
 import { build, preview, type PreviewServer } from 'vite'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { programFile } from '../scripts/lib/programs.mjs'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { INSECURE_HOST, launchBrowser, sharedBrowser } from './support/chromium'
 import { crowd, waitFor } from './support/wait'
 
@@ -286,7 +285,7 @@ describe('the network in real tabs', () => {
         await expectRequests()
       }
     }
-    it.each(shareOf('rooms of tabs that lack something', Object.keys(rooms), 1))('%s', name => rooms[name]!())
+    it.each(Object.keys(rooms))('%s', name => rooms[name]!())
 
     it('needs no server among the tabs of one browser', async () => {
       const options: RoomOptions = { tabs: 3, transports: { webrtc: false, relay: false, tab: true } }

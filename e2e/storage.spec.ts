@@ -3,7 +3,6 @@
  * final is lost, and the page says what is wrong.
  */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { sharedBrowser } from './support/chromium'
 import { copyDisk, hoardDisk, inspectDisk, releaseDisk, restoreDisk } from './support/disk'
 import { KillRange } from './support/kills'
@@ -147,7 +146,7 @@ describe.concurrent('the disk of a tab', () => {
 
 describe('kills', () => {
   it('crashed renderers, a killed browser, a killed server: nothing torn, nothing lost, nothing signed twice, all back at the tip', async () => {
-    const seeds = shareOf('moments at which a renderer crashes', [1, 2, 3], 1)
+    const seeds = [1, 2, 3]
     const range = await KillRange.open(seeds[0]!)
     try {
       await withReport(

@@ -1,6 +1,5 @@
 /** A third of the class leaves in the middle of an experiment, whichever it is: one closes the tab, another one's browser crashes. The room goes on, and others take their places. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { shareOf } from '../scripts/lib/share.mjs'
 import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus } from './support/node'
 import { crashTab } from './support/interference'
@@ -35,7 +34,7 @@ describe('a class of which a third leaves', () => {
     () => server.output()
   )
 
-  it.each(shareOf('experiments in which a third of the class leaves', EXPERIMENTS, 2))('goes on after “%s”', experiment =>
+  it.each(EXPERIMENTS)('goes on after “%s”', experiment =>
     report(`leaving-${experiment.toLowerCase().replaceAll(' ', '-')}`, async () => {
       await fill()
       const { students, teacher } = room!

@@ -17,16 +17,14 @@ import { RULES_VERSION, STATE_VERSION } from '../src/core/state/version'
 import type { LiarKind } from '../src/sim/scenario'
 import { countFailures, figuresOf, nameOf, newProgress, note, renew, reopen, samplesOf, seedsDone, slicesLeft, sumUp, textOf } from './lib/longPlan'
 import type { Campaign, LongRun, Sample, SeedResult, Slice } from './lib/longPlan'
-import { shareOf } from './lib/share.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const FIGURES = `${root}docs/FIGURES.md`
 const BUNDLE = `${root}.cache/sim/long-${process.pid}.mjs`
-/** Seeds below are those of tests and of the daily slice. */
+/** Seeds below are those of tests and of their simulator slices. */
 const FIRST_SEED = 20_000
 /** Time between two lines of progress, and two copies of the record, ms. */
 const REPORT_MS = 30_000
-const DAY_MS = 86_400_000
 /** Liars of `--attack` that need a stage of their own. */
 const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly LiarKind[]
 /** People who come and go, with and without a liar: an hour of each; a liar alone shows what it can do in some sixty blocks. */
@@ -34,8 +32,6 @@ const ROOM_MINUTES = { visitors: 60, attack: 2 } as const
 const ROOM_SEEDS = { visitors: 50, attack: 125 } as const
 /** What takes longer is no sample for every run of the tests. */
 const SAMPLE_MINUTES = 10
-/** Campaigns that `--verify` looks at in one turn: enough to see that a rule has changed, which most often changes all of them. */
-const VERIFIED = 2
 /** Each process has one core, and little of what a simulation makes lives long: it is collected seldom. */
 const MEMORY = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
@@ -281,14 +277,8 @@ async function main(): Promise<void> {
       for (const child of running) child.kill()
     })
   }
-  const samples = samplesOf(run, Math.floor(Date.now() / DAY_MS)).filter(({ campaign }) => (campaign.minutes ?? run.minutes) <= SAMPLE_MINUTES)
-  const names = samples.map(({ campaign }) => nameOf(campaign))
-  const today = values.verify ? shareOf('campaigns of the record', names, VERIFIED) : names
-  const differing = await verify(
-    run,
-    samples.filter(({ campaign }) => today.includes(nameOf(campaign))),
-    jobs
-  )
+  const samples = samplesOf(run, 0).filter(({ campaign }) => (campaign.minutes ?? run.minutes) <= SAMPLE_MINUTES)
+  const differing = await verify(run, samples, jobs)
   if (differing > 0)
     return stop(
       `The rules make other histories now than those that ${RECORD} speaks of. If that is meant, begin a new record: npm run sim:long -- ${values.rooms ? '--rooms ' : ''}--new --max-minutes 5, with --family NAME or --nodes 7 if only those have changed`

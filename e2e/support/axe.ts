@@ -2,15 +2,14 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import type { Page } from 'playwright-core'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 
 const axeSource = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 const WIDTHS = [1280, 390, 320] as const
 const THEMES = ['dark', 'light'] as const
-/** Every screen is looked at in one of them on each run, and in all of them within a few. */
-const VIEWS = shareOf(
-  'themes and widths in which axe looks at each screen',
+/** The combinations of theme and width in which axe checks a screen. */
+const VIEWS = sampleOf(
   WIDTHS.flatMap(width => THEMES.map(theme => ({ name: `${theme}, ${width} px`, width, theme }))),
   1
 )

@@ -1,6 +1,6 @@
 /** A room that loses more than a third of its set for good, and the authority's way out (docs/PROTOCOL "The authority goes on"). */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { toHex } from '../core/bytes'
 import { STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -60,7 +60,7 @@ describe('an anchor by the authority', () => {
     expect(rounds.setAt(rounds.round)!.weights.size, 'the returned have seats again').toBe(NODES)
   })
 
-  it.each(shareOf('returns to an anchored room', [1, 2, 3], 1))(
+  it.each(sampleOf([1, 2, 3], 1))(
     'who comes back learns of the anchor and of what is final above it in one step, and writes down each block with its mark (S2): seed %i',
     seed => {
       const simulation = room(seed)
@@ -81,35 +81,32 @@ describe('an anchor by the authority', () => {
     [2, 180],
     [3, 600]
   ] as const
-  it.each(shareOf('stalls before an anchor', stalls, 1))(
-    'however long the room stood still, it goes on for good, and who returns later follows: seed %i, %i s',
-    (seed, stall) => {
-      const simulation = room(seed)
-      simulation.runUntil(at(30))
-      for (const gone of [2, 3, 4]) simulation.crash(gone, null)
-      simulation.runUntil(at(30 + stall))
-      simulation.submit(0, { kind: 'reanchor' })
-      simulation.runUntil(at(32 + stall))
-      const [anchored] = finals(simulation)
-      simulation.runUntil(at(90 + stall))
-      expect(finals(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(anchored! + 20)
-      const blamed: string[] = []
-      for (const back of [2, 3, 4]) {
-        simulation.restart(back)
-        const { core } = simulation.nodes[back]!
-        const handle = core.handle.bind(core)
-        core.handle = (input, now) => {
-          const effects = handle(input, now)
-          for (const effect of effects) if (effect.type === 'penalise') blamed.push(effect.reason)
-          return effects
-        }
+  it.each(sampleOf(stalls, 1))('however long the room stood still, it goes on for good, and who returns later follows: seed %i, %i s', (seed, stall) => {
+    const simulation = room(seed)
+    simulation.runUntil(at(30))
+    for (const gone of [2, 3, 4]) simulation.crash(gone, null)
+    simulation.runUntil(at(30 + stall))
+    simulation.submit(0, { kind: 'reanchor' })
+    simulation.runUntil(at(32 + stall))
+    const [anchored] = finals(simulation)
+    simulation.runUntil(at(90 + stall))
+    expect(finals(simulation)[0], `stalled for ${stall} s`).toBeGreaterThan(anchored! + 20)
+    const blamed: string[] = []
+    for (const back of [2, 3, 4]) {
+      simulation.restart(back)
+      const { core } = simulation.nodes[back]!
+      const handle = core.handle.bind(core)
+      core.handle = (input, now) => {
+        const effects = handle(input, now)
+        for (const effect of effects) if (effect.type === 'penalise') blamed.push(effect.reason)
+        return effects
       }
-      simulation.runUntil(at(120 + stall))
-      expect(blamed, 'nobody has lied').toEqual([])
-      const now = finals(simulation)
-      expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
     }
-  )
+    simulation.runUntil(at(120 + stall))
+    expect(blamed, 'nobody has lied').toEqual([])
+    const now = finals(simulation)
+    expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
+  })
 
   it('an authority that does not know the tentative chain yet, and forgets its anchor in a crash, hears of both from the others', () => {
     const simulation = room(6)
@@ -167,7 +164,7 @@ describe('an anchor by the authority', () => {
     expect(Math.min(...finals(simulation))).toBeGreaterThan(silentUpTo + 20)
   })
 
-  it.each(shareOf('returns of an old quorum', [2, 3, 6], 1))(
+  it.each(sampleOf([2, 3, 6], 1))(
     'four of five who come back at once, a quorum of the old set, hear first and make no other chain final (S1): seed %i',
     seed => {
       const simulation = room(seed)

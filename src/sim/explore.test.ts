@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { explore } from './explore'
 import type { ExploreReport } from './explore'
 import { EXPLORE_MUTANTS, ONE_CRASH, ONE_HEIGHT, ONE_HEIGHT_WITH_TASTES, twoHeights } from './exploreCases'
@@ -48,14 +48,11 @@ describe('every order of events in a small case', () => {
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it.each(shareOf('mutants under every order of events', EXPLORE_MUTANTS, 2).map(mutant => [mutant.name, mutant] as const))(
-    'finds the mutant %s',
-    (_, { options, finds }) => {
-      const { violation } = explore(options)
-      expect(violation?.invariant).toBe(finds)
-      expect(violation?.schedule.length).toBeGreaterThan(0)
-    }
-  )
+  it.each(sampleOf(EXPLORE_MUTANTS, 2).map(mutant => [mutant.name, mutant] as const))('finds the mutant %s', (_, { options, finds }) => {
+    const { violation } = explore(options)
+    expect(violation?.invariant).toBe(finds)
+    expect(violation?.schedule.length).toBeGreaterThan(0)
+  })
 
   it('a first violation has the fewest steps: after forgotten promises, five', () => {
     const forgotten = EXPLORE_MUTANTS.find(({ name }) => name === 'votes-forgotten')!

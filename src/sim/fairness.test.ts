@@ -1,6 +1,6 @@
 /** M033, V118: who makes the blocks of ten thousand heights, each made and executed by the real rules on the one before. */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { buildBlock } from '../core/chain/execute'
 import { createSigner } from '../core/crypto/ed25519'
 import type { Signer } from '../core/crypto/ed25519'
@@ -42,7 +42,7 @@ describe('fair over ten thousand blocks', () => {
     ['midnight', 1, 'B'],
     ['vision', 0, 'fixed']
   ] as const
-  it.each(shareOf('lotteries over ten thousand blocks', lotteries, 1))('%s, mode %i (%s)', (family, mode) => {
+  it.each(sampleOf(lotteries, 1))('%s, mode %i (%s)', (family, mode) => {
     const wins = winsOf(family, mode)
     const expected = HEIGHTS / AGENTS
     expect(wins.reduce((sum, count) => sum + count, 0)).toBe(HEIGHTS)

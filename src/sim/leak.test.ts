@@ -1,6 +1,6 @@
 /** R12: a room without an authority that loses more than a third of its set for good, and what its way out costs (docs/PROTOCOL "A leak"). */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -93,27 +93,24 @@ describe('R12: a leak', () => {
     expect(Math.min(...finals(simulation).slice(0, 4))).toBeGreaterThan(finals(simulation)[4]! + LEAK + 20)
   })
 
-  it.each(shareOf('partitions shorter than a leak', [1, 2, 3, 4, 5, 6, 7, 8], 1))(
-    'a partition that is shorter than the leak stays safe, whatever its sides: seed %i',
-    seed => {
-      const told: string[] = []
-      const simulation = room({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
-      Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => told.push(kind) })
-      simulation.runUntil(at(20))
-      const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
-      const cut = simulation.split(left)
-      simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
-      simulation.heal(cut)
-      const apart = Math.min(...finals(simulation))
-      expect(brokenBy(simulation, 110), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
-      // Ten seconds after the last loss all are together again, and from then on no interval is lost.
-      const together = Math.min(...finals(simulation))
-      expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
-      expect(brokenBy(simulation, 160), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
-      expect(told, `seed ${seed}`).not.toContain('leaked')
-      expect(Math.min(...finals(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
-    }
-  )
+  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1))('a partition that is shorter than the leak stays safe, whatever its sides: seed %i', seed => {
+    const told: string[] = []
+    const simulation = room({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
+    Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => told.push(kind) })
+    simulation.runUntil(at(20))
+    const left = [0, 1, 2, 3, 4, 5, 6].filter(node => ((seed * 37) >> node) % 2 === 1)
+    const cut = simulation.split(left)
+    simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
+    simulation.heal(cut)
+    const apart = Math.min(...finals(simulation))
+    expect(brokenBy(simulation, 110), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
+    // Ten seconds after the last loss all are together again, and from then on no interval is lost.
+    const together = Math.min(...finals(simulation))
+    expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
+    expect(brokenBy(simulation, 160), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
+    expect(told, `seed ${seed}`).not.toContain('leaked')
+    expect(Math.min(...finals(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
+  })
 
   it('S1: where both sides of a partition wait for longer, only the one with more than half goes on; by older rules a third did, and there were two chains', () => {
     const apart = (rules: number): string | null => {
@@ -149,23 +146,20 @@ describe('R12: a leak', () => {
     expect(Math.max(...finals(simulation)) - finals(simulation)[0]!).toBeLessThanOrEqual(1)
   })
 
-  it.each(shareOf('partitions healed while one side leaks', [1, 2, 3, 4], 1))(
-    'where it is healed while one side has begun to leak, no two blocks of a height are final: seed %i',
-    seed => {
-      const begun = new Set<boolean>()
-      // Three of five hold no quorum, two of five hold a third.
-      const simulation = room({ seed, nodes: 5, rules: STATE_VERSION })
-      Object.assign(simulation.observer, { event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined) })
-      simulation.runUntil(at(20))
-      const cut = simulation.split([0, 1])
-      // One side sleeps for a while, so that the other is first.
-      for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
-      let now = 20_000
-      while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))
-      expect(begun.size, `seed ${seed}: one side is first`).toBe(1)
-      simulation.heal(cut)
-      expect(brokenBy(simulation, 240), `seed ${seed}`).toBeNull()
-      expect(Math.min(...finals(simulation)), `seed ${seed}`).toBeGreaterThan(8 + LEAK)
-    }
-  )
+  it.each(sampleOf([1, 2, 3, 4], 1))('where it is healed while one side has begun to leak, no two blocks of a height are final: seed %i', seed => {
+    const begun = new Set<boolean>()
+    // Three of five hold no quorum, two of five hold a third.
+    const simulation = room({ seed, nodes: 5, rules: STATE_VERSION })
+    Object.assign(simulation.observer, { event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined) })
+    simulation.runUntil(at(20))
+    const cut = simulation.split([0, 1])
+    // One side sleeps for a while, so that the other is first.
+    for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
+    let now = 20_000
+    while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))
+    expect(begun.size, `seed ${seed}: one side is first`).toBe(1)
+    simulation.heal(cut)
+    expect(brokenBy(simulation, 240), `seed ${seed}`).toBeNull()
+    expect(Math.min(...finals(simulation)), `seed ${seed}`).toBeGreaterThan(8 + LEAK)
+  })
 })

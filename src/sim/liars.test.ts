@@ -1,6 +1,6 @@
 /** Fewer than a third may lie, in every way that the simulator knows, and nothing is lost. */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { AGENT_ACTIVE, AGENT_PENALISED } from '../core/schema'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -13,18 +13,15 @@ import { broken, calm, finals } from './testing/runs'
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 describe('liars', () => {
-  it.each(shareOf('seeds of a network under every fault', [1, 2, 3, 4, 5, 6], 1))(
-    'S1–S10, L1–L3 hold with one liar of four under every fault, seed %i',
-    seed => {
-      expect(broken(platform, { seed })).toBeNull()
-    }
-  )
+  it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))('S1–S10, L1–L3 hold with one liar of four under every fault, seed %i', seed => {
+    expect(broken(platform, { seed })).toBeNull()
+  })
 
   it('R8: where the votes of all three are needed, their tastes cost heights, not minutes (one of 5,750 seeds, when they faded by a slot a round)', () => {
     expect(broken(platform, { family: 'spacetime', seed: 21013, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
   })
 
-  it.each(shareOf('kinds of liars', STANDARD.liars, 3))('f < n/3: a liar of the kind %s does no harm', kind => {
+  it.each(sampleOf(STANDARD.liars, 3))('f < n/3: a liar of the kind %s does no harm', kind => {
     expect(broken(platform, { seed: 21, liars: [kind], virtualMs: 150_000, healAtMs: 60_000 })).toBeNull()
   })
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createSyncVerifier } from '../core/crypto/verifier'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -19,19 +19,16 @@ function crowd(change: Partial<Scenario> & { seed: number }, lights: number, lia
 }
 
 describe('light nodes in the simulator (T045, T060, F-29)', () => {
-  it.each(shareOf('seeds of light nodes', [1, 2, 3], 1))(
-    'seed %i: with three of four peers lying to them under every fault they accept only what is final',
-    seed => {
-      const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
-      const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
-      expect(report.wrong).toEqual([])
-      expect(report.lies).toBeGreaterThan(30)
-      expect(report.heads).toBeGreaterThan(20)
-      expect(report.values).toBeGreaterThan(20)
-      const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
-      for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
-    }
-  )
+  it.each(sampleOf([1, 2, 3], 1))('seed %i: with three of four peers lying to them under every fault they accept only what is final', seed => {
+    const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
+    const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
+    expect(report.wrong).toEqual([])
+    expect(report.lies).toBeGreaterThan(30)
+    expect(report.heads).toBeGreaterThan(20)
+    expect(report.values).toBeGreaterThan(20)
+    const final = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
+    for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
+  })
 
   it('follows a room whose validator sets change by tens', () => {
     const change = { seed: 5, ...CALM, nodes: 6, heartbeatTtl: 8, minCommittee: 2, epochLength: 2, lookahead: 1, virtualMs: 600_000 }

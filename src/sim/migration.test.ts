@@ -1,6 +1,6 @@
 /** The seed's migration (M052–M054) lived by real nodes: a leader alone, then all at once with the leader first, then by ticket. */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { midnight } from '../core/families/midnight/rules'
 import { playgroundConfig } from '../core/genesis'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -17,54 +17,51 @@ describe('midnight changes its mode twice while blocks are made', () => {
     ['with all four there', 0],
     ['with a liar that makes two blocks', 1]
   ] as const
-  it.each(shareOf('rooms that change their mode', rooms, 1))(
-    '%s: the mode changes with an epoch, who speaks changes with it, and nothing stands still',
-    (_, byzantine) => {
-      /** After the final block of each height, and who proposed for it. */
-      const modes = new Map<number, number>()
-      const proposers = new Map<number, Set<number>>()
-      const simulation: Simulation = new Simulation(
-        {
-          ...STANDARD,
-          ...CALM,
-          family: 'midnight',
-          mode: LEADER,
-          nodes: 4,
-          byzantine,
-          liars: ['equivocate'],
-          seed: 3,
-          virtualMs: 400_000,
-          blockIntervalMs: 2000
-        },
-        platform,
-        {
-          event(node, event) {
-            const { final } = simulation.nodes[node]!.core.tree
-            if (event.kind === 'final') modes.set(final.height, final.state!.config.mode)
-            if (event.kind === 'proposed') proposers.set(event.height, (proposers.get(event.height) ?? new Set()).add(node))
-          }
+  it.each(sampleOf(rooms, 1))('%s: the mode changes with an epoch, who speaks changes with it, and nothing stands still', (_, byzantine) => {
+    /** After the final block of each height, and who proposed for it. */
+    const modes = new Map<number, number>()
+    const proposers = new Map<number, Set<number>>()
+    const simulation: Simulation = new Simulation(
+      {
+        ...STANDARD,
+        ...CALM,
+        family: 'midnight',
+        mode: LEADER,
+        nodes: 4,
+        byzantine,
+        liars: ['equivocate'],
+        seed: 3,
+        virtualMs: 400_000,
+        blockIntervalMs: 2000
+      },
+      platform,
+      {
+        event(node, event) {
+          const { final } = simulation.nodes[node]!.core.tree
+          if (event.kind === 'final') modes.set(final.height, final.state!.config.mode)
+          if (event.kind === 'proposed') proposers.set(event.height, (proposers.get(event.height) ?? new Set()).add(node))
         }
-      )
-      const honest = simulation.nodes.filter(node => simulation.isHonest(node))
-      const founder = honest[0]!.index
-      const until = (seconds: number) => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
-      until(30)
-      simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(VRF)) })
-      until(130)
-      simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(LOWEST_HASH)) })
-      until(300)
-      simulation.judge()
+      }
+    )
+    const honest = simulation.nodes.filter(node => simulation.isHonest(node))
+    const founder = honest[0]!.index
+    const until = (seconds: number) => simulation.runUntil(SIM_EPOCH_MS + seconds * 1000)
+    until(30)
+    simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(VRF)) })
+    until(130)
+    simulation.submit(founder, { kind: 'configure', config: playgroundConfig(midnight.defaultConfig(LOWEST_HASH)) })
+    until(300)
+    simulation.judge()
 
-      const heights = [...modes.keys()].sort((a, b) => a - b)
-      const changes = heights.filter((height, i) => i > 0 && modes.get(height) !== modes.get(heights[i - 1]!))
-      expect([modes.get(heights[0]!), ...changes.map(height => modes.get(height))]).toEqual([LEADER, VRF, LOWEST_HASH])
-      expect(changes.map(height => height % simulation.genesis.epochLength)).toEqual([0, 0])
-      expect(heights.at(-1)! - changes[1]!).toBeGreaterThan(10)
-      for (const { core } of honest) expect(core.tree.final.height).toBeGreaterThanOrEqual(heights.at(-1)! - 1)
-      // A leader speaks alone; in both parallel modes everybody does, at once.
-      const speakers = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
-      if (byzantine === 0) expect(Math.max(...speakers(0, changes[0]!))).toBe(1)
-      expect(Math.min(...speakers(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)
-    }
-  )
+    const heights = [...modes.keys()].sort((a, b) => a - b)
+    const changes = heights.filter((height, i) => i > 0 && modes.get(height) !== modes.get(heights[i - 1]!))
+    expect([modes.get(heights[0]!), ...changes.map(height => modes.get(height))]).toEqual([LEADER, VRF, LOWEST_HASH])
+    expect(changes.map(height => height % simulation.genesis.epochLength)).toEqual([0, 0])
+    expect(heights.at(-1)! - changes[1]!).toBeGreaterThan(10)
+    for (const { core } of honest) expect(core.tree.final.height).toBeGreaterThanOrEqual(heights.at(-1)! - 1)
+    // A leader speaks alone; in both parallel modes everybody does, at once.
+    const speakers = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
+    if (byzantine === 0) expect(Math.max(...speakers(0, changes[0]!))).toBe(1)
+    expect(Math.min(...speakers(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)
+  })
 })

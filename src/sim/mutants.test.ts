@@ -1,6 +1,6 @@
 /** A checker that lets a deliberate bug live is not worth its name: each must be seen, on a seed that holds without it. */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { DEFAULT_CONFIG } from '../agent/config/config'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { planFaults } from './faultPlan'
@@ -35,7 +35,7 @@ describe('what the checkers see', () => {
     expect(() => simulation.run()).toThrow(/^L2/)
   })
 
-  it.each(shareOf('mutants of the simulator', MUTANTS, 5).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
+  it.each(sampleOf(MUTANTS, 5).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
     'kills the mutant %s (%s), and the same seed holds without it',
     (_, __, mutant) => {
       const found = firstBroken(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)

@@ -1,6 +1,6 @@
 /** R10: rooms of four whose pace changes while blocks are made, and one of them lies. */
 import { expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { equalBytes } from '../core/bytes'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { DAY_MS, encodeParameters } from '../core/families/midnight/parameters'
@@ -24,47 +24,41 @@ function openRoom(scenario: Partial<Scenario>) {
   return { simulation, core, ask: (config: ChainConfig) => simulation.submit(0, { kind: 'configure', config }) }
 }
 
-it.each(shareOf('liars in a room of daily midnights', STANDARD.liars, 1))(
-  'M001: with a liar (%s), too, the first daily block comes at the next 00:00 UTC, and the way back waits for one',
-  lie => {
-    // Long slots, so that days of silence are few messages.
-    const quick = { ...midnight.defaultConfig(0), slotMs: MINUTE_MS, blockIntervalMs: 5 * MINUTE_MS }
-    const calm = { ...CALM, transfersPerMinute: 0, socialPerMinute: 0, virtualMs: 5 * DAY_MS }
-    const { simulation, core, ask } = openRoom({ ...calm, byzantine: 1, liars: [lie], blockIntervalMs: quick.blockIntervalMs, slotMs: quick.slotMs })
-    const until = (days: number) => simulation.runUntil(SIM_EPOCH_MS + days * DAY_MS)
-    until(0.251)
-    ask({ ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) })
-    until(0.5)
-    const last = core.tree.final
-    expect(last.state!.config.blockIntervalMs).toBe(DAY_MS)
-    until(2.5)
-    ask(quick)
-    until(3.05)
-    // Whoever makes the day's block may leave the wish out, and liars do: then it is in the next one.
-    const { header } = core.tree.final
-    if (header.timestamp === SIM_EPOCH_MS + 3 * DAY_MS && equalBytes(header.proposer, simulation.nodes[3]!.signer.publicKey)) until(4.05)
-    expect(core.tree.final.state!.config).toEqual(quick)
-    const since = core.tree.path(last, core.tree.final).map(({ header }) => (header.timestamp - SIM_EPOCH_MS) / DAY_MS)
-    expect(since.slice(0, 3)).toEqual([1, 2, 3])
-    expect(since.length).toBeGreaterThan(3 + 8)
-  }
-)
+it.each(sampleOf(STANDARD.liars, 1))('M001: with a liar (%s), too, the first daily block comes at the next 00:00 UTC, and the way back waits for one', lie => {
+  // Long slots, so that days of silence are few messages.
+  const quick = { ...midnight.defaultConfig(0), slotMs: MINUTE_MS, blockIntervalMs: 5 * MINUTE_MS }
+  const calm = { ...CALM, transfersPerMinute: 0, socialPerMinute: 0, virtualMs: 5 * DAY_MS }
+  const { simulation, core, ask } = openRoom({ ...calm, byzantine: 1, liars: [lie], blockIntervalMs: quick.blockIntervalMs, slotMs: quick.slotMs })
+  const until = (days: number) => simulation.runUntil(SIM_EPOCH_MS + days * DAY_MS)
+  until(0.251)
+  ask({ ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) })
+  until(0.5)
+  const last = core.tree.final
+  expect(last.state!.config.blockIntervalMs).toBe(DAY_MS)
+  until(2.5)
+  ask(quick)
+  until(3.05)
+  // Whoever makes the day's block may leave the wish out, and liars do: then it is in the next one.
+  const { header } = core.tree.final
+  if (header.timestamp === SIM_EPOCH_MS + 3 * DAY_MS && equalBytes(header.proposer, simulation.nodes[3]!.signer.publicKey)) until(4.05)
+  expect(core.tree.final.state!.config).toEqual(quick)
+  const since = core.tree.path(last, core.tree.final).map(({ header }) => (header.timestamp - SIM_EPOCH_MS) / DAY_MS)
+  expect(since.slice(0, 3)).toEqual([1, 2, 3])
+  expect(since.length).toBeGreaterThan(3 + 8)
+})
 
-it.each(shareOf('families whose blocks lie on a grid', ['chaos', 'midnight'], 1))(
-  '%s: while the pace changes again and again, faults and a liar break no promise (S1–S10, L1–L4)',
-  name => {
-    const { simulation, ask } = openRoom({ family: name, blockIntervalMs: SLOW_MS })
-    const paces: number[] = []
-    for (let second = 30; second < 600; second += 30) {
-      simulation.runUntil(SIM_EPOCH_MS + second * 1000)
-      const { core, online } = simulation.nodes[0]!
-      const { config, scheduled } = core.head().state!
-      if (config.blockIntervalMs !== paces.at(-1)) paces.push(config.blockIntervalMs)
-      const isAsked = scheduled !== null || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_CONFIGURE)
-      if (online && !isAsked) ask({ ...config, blockIntervalMs: config.blockIntervalMs === SLOW_MS ? QUICK_MS : SLOW_MS })
-    }
-    simulation.runUntil(SIM_EPOCH_MS + STANDARD.virtualMs)
-    simulation.judge()
-    expect(paces.length).toBeGreaterThan(3)
+it.each(sampleOf(['chaos', 'midnight'], 1))('%s: while the pace changes again and again, faults and a liar break no promise (S1–S10, L1–L4)', name => {
+  const { simulation, ask } = openRoom({ family: name, blockIntervalMs: SLOW_MS })
+  const paces: number[] = []
+  for (let second = 30; second < 600; second += 30) {
+    simulation.runUntil(SIM_EPOCH_MS + second * 1000)
+    const { core, online } = simulation.nodes[0]!
+    const { config, scheduled } = core.head().state!
+    if (config.blockIntervalMs !== paces.at(-1)) paces.push(config.blockIntervalMs)
+    const isAsked = scheduled !== null || core.mempool.of(core.publicKey).some(({ kind }) => kind === TX_CONFIGURE)
+    if (online && !isAsked) ask({ ...config, blockIntervalMs: config.blockIntervalMs === SLOW_MS ? QUICK_MS : SLOW_MS })
   }
-)
+  simulation.runUntil(SIM_EPOCH_MS + STANDARD.virtualMs)
+  simulation.judge()
+  expect(paces.length).toBeGreaterThan(3)
+})

@@ -1,6 +1,6 @@
 /** How soon a block is final, in virtual time: the figures do not depend on the machine. */
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../scripts/lib/share.mjs'
+import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
 import { CALM, NO_AUTHORITY, STANDARD } from './scenario'
@@ -101,7 +101,7 @@ describe('time to final on links of 50 ms', () => {
     ['vision', 0],
     ['vision', 1]
   ] as const
-  it.each(shareOf('rules timed to their final block', rules, 1))(
+  it.each(sampleOf(rules, 1))(
     '%s, mode %i: final everywhere three delays after its turn has come; with the first in line dead, one slot later',
     (family, mode) => {
       const soon = 1.2 * LEAST_MS

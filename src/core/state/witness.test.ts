@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { shareOf } from '../../../scripts/lib/share.mjs'
+import { sampleOf } from '../../../scripts/lib/tier.mjs'
 import { toHex } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
 import { decode, encode } from '../codec'
@@ -96,31 +96,28 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
   })
 
   // Ten thousand in all.
-  it.each(shareOf('thousands of bent witnesses', [1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))(
-    'T041, F-26: bent witnesses are refused, each with a reason: thousand %i',
-    seed => {
-      const below = draws(seed)
-      const counts = new Map<string, number>()
-      const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))
-      for (let i = 0; i < 1000; i++) {
-        const { step, witness } = prepared[below(prepared.length)]!
-        const descriptor = witness.descriptor.slice()
-        let leaves = witness.leaves
-        const way = below(5)
-        if (way === 0) descriptor[below(descriptor.length)]! ^= 1 << below(8)
-        else if (way === 1) leaves = leaves.filter((_, at) => at !== i % leaves.length)
-        else {
-          const at = below(leaves.length)
-          const bent = leaves[at]!.slice()
-          bent[below(32)]! ^= 1 << below(8)
-          leaves = leaves.with(at, bent)
-        }
-        const result = check(step, { ...witness, descriptor, leaves })
-        expect(result.ok).toBe(false)
-        if (!result.ok) counts.set(result.code, (counts.get(result.code) ?? 0) + 1)
+  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))('T041, F-26: bent witnesses are refused, each with a reason: thousand %i', seed => {
+    const below = draws(seed)
+    const counts = new Map<string, number>()
+    const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))
+    for (let i = 0; i < 1000; i++) {
+      const { step, witness } = prepared[below(prepared.length)]!
+      const descriptor = witness.descriptor.slice()
+      let leaves = witness.leaves
+      const way = below(5)
+      if (way === 0) descriptor[below(descriptor.length)]! ^= 1 << below(8)
+      else if (way === 1) leaves = leaves.filter((_, at) => at !== i % leaves.length)
+      else {
+        const at = below(leaves.length)
+        const bent = leaves[at]!.slice()
+        bent[below(32)]! ^= 1 << below(8)
+        leaves = leaves.with(at, bent)
       }
-      for (const code of counts.keys()) expect(WITNESS_ERRORS).toContain(code)
-      expect([...counts.values()].reduce((sum, count) => sum + count, 0)).toBe(1000)
+      const result = check(step, { ...witness, descriptor, leaves })
+      expect(result.ok).toBe(false)
+      if (!result.ok) counts.set(result.code, (counts.get(result.code) ?? 0) + 1)
     }
-  )
+    for (const code of counts.keys()) expect(WITNESS_ERRORS).toContain(code)
+    expect([...counts.values()].reduce((sum, count) => sum + count, 0)).toBe(1000)
+  })
 })

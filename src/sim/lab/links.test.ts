@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../../scripts/lib/share.mjs'
+import { sampleOf } from '../../../scripts/lib/tier.mjs'
 import { PIECE_MS, wordsUntil } from '../../bridge/lab'
 import { linkOf } from '../../bridge/labLink'
 import { openSign } from '../../core/crypto/openSign'
@@ -29,7 +29,7 @@ async function wordsOnAPage(link: string): Promise<string> {
 }
 
 describe('a link to a run', () => {
-  it.each(shareOf('links of the lab', SEEDS, 3))('says the same four words in a terminal and in the worker of a page: seed %i', async seed => {
+  it.each(sampleOf(SEEDS, 3))('says the same four words in a terminal and in the worker of a page: seed %i', async seed => {
     const link = linkOfSeed(seed)
     const lines = await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)
     expect(lines.at(-1), link).toBe(`four words: ${await wordsOnAPage(link)}`)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shareOf } from '../../../../scripts/lib/share.mjs'
+import { sampleOf } from '../../../../scripts/lib/tier.mjs'
 import { AS_WRITTEN } from '../../../sim/asWritten/index'
 import { Random } from '../../../sim/random'
 import { Anew } from './anew'
@@ -16,8 +16,7 @@ const api = {
 }
 
 describe('the search for a run in which a rule fails', () => {
-  const rules = shareOf(
-    'rules that are caught from a cold start',
+  const rules = sampleOf(
     AS_WRITTEN.map(({ id }) => id),
     3
   )
