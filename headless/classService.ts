@@ -14,8 +14,8 @@ import { isTeacher } from './teacherKey'
 const TOKEN_BYTES = 16
 
 export type ServiceInit = Pick<ClassInit, 'address' | 'file' | 'hands' | 'next' | 'node' | 'now'> & {
-  /** Of the teacher's address. */
-  secret: () => string
+  /** The secret in the teacher's URL, or null until the server has read it. */
+  secret: () => string | null
 }
 
 export class ClassService {

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { StartError } from './options'
 import { startServer } from './server'
 import type { OpenNode } from './server'
+import { isTeacher } from './teacherKey'
 import { FakeNode } from './testing/fakeNode'
 
 let root = ''
@@ -54,6 +55,26 @@ describe('server', () => {
     expect(server.pageIsBuilt).toBe(false)
     await server.stop()
     await expect(fetch(`http://127.0.0.1:${server.port}/healthz`)).rejects.toThrow()
+  })
+
+  it('never accepts an empty teacher secret while it starts', async () => {
+    const probe = await startServer(options(), openWith(1), dist())
+    await probe.stop()
+    const body = JSON.stringify({ teacher: '', do: { kind: 'end', back: false } })
+    const statuses = new Set()
+    const poll = async () => {
+      while (!statuses.has(403) && !statuses.has(200)) {
+        const response = await fetch(`http://127.0.0.1:${probe.port}/api/class`, { method: 'POST', body }).catch(() => null)
+        await response?.arrayBuffer()
+        statuses.add(response?.status)
+      }
+    }
+    const withClassControls = async (...args) => ({ ...(await openWith(1)(...args)), hands: { rest: () => undefined } })
+    const [server] = await Promise.all([startServer(options({ port: probe.port }), withClassControls, dist()), poll(), poll(), poll(), poll()])
+    await server.stop()
+    expect(statuses).toContain(403)
+    expect(statuses).not.toContain(200)
+    for (const secret of [null, '']) expect(isTeacher(secret, '')).toBe(false)
   })
 
   it('answers 503 while the node comes up', async () => {

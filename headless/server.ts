@@ -57,7 +57,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const gate = new RelayGate(() => opened?.relayPort ?? null)
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
-  let secret = ''
+  let secret: string | null = null
   /** Puts the room aside, with its keys, and opens another one. */
   const next = async (): Promise<void> => {
     const before = opened
@@ -80,8 +80,13 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const front = new FrontServer({ files, gate, handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom }) })
   const port = await front.listen(options.host, options.port)
   try {
-    opened = await openOn(await openStore(options), options, openNode)
-    secret = await teacherKey(options.dataDirectory)
+    const started = await openOn(await openStore(options), options, openNode)
+    secret = await teacherKey(options.dataDirectory).catch(async (error: unknown) => {
+      await started.node.stop()
+      throw error
+    })
+    // The API answers 503 until this point, so no request is checked against a missing secret.
+    opened = started
   } catch (error) {
     await front.close()
     throw error

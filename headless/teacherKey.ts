@@ -18,8 +18,9 @@ export async function teacherKey(dataDirectory: string): Promise<string> {
   return secret
 }
 
-export function isTeacher(secret: string, given: unknown): boolean {
-  if (typeof given !== 'string') return false
+/** Compares in constant time. A missing or malformed secret matches nothing. */
+export function isTeacher(secret: string | null, given: unknown): boolean {
+  if (secret === null || !SECRET.test(secret) || typeof given !== 'string') return false
   const [expected, told] = [Buffer.from(secret), Buffer.from(given)]
   return expected.length === told.length && timingSafeEqual(expected, told)
 }
