@@ -52,6 +52,9 @@
     color: var(--on-accent);
   }
   svg {
+    /* Without a size, WebKit computes the row's height as if the icon were as wide as the page. */
+    width: 26px;
+    height: 26px;
     fill: none;
     stroke: var(--accent);
     stroke-width: 1.8;
