@@ -1,7 +1,7 @@
 // @ts-check
 /** The licences of what is bundled: their texts have to travel with the code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 
 /** The file that a build writes beside its code. */
 const NOTICES = 'licences.txt'
@@ -41,7 +41,8 @@ export function notices() {
   /** @param {import('vite').Rolldown.OutputBundle} bundle */
   const collect = bundle => {
     for (const part of Object.values(bundle)) {
-      for (const id of part.type === 'chunk' ? part.moduleIds : []) {
+      // Assets, such as the font, name their source files relative to the project.
+      for (const id of part.type === 'chunk' ? part.moduleIds : part.originalFileNames.map(file => resolve(file))) {
         const folder = packageFolder(id.replaceAll('\\', '/'))
         if (folder !== null && !found.has(folder)) found.set(folder, noticeOf(folder))
       }

@@ -1,4 +1,5 @@
 /** The page's entry: paints the frame first, then starts the simulation, or the node where this browser was one before. */
+import './font.css'
 import './tokens.css'
 import './base.css'
 import './block.css'

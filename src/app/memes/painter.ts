@@ -1,12 +1,13 @@
 /**
- * Paints a meme on a canvas of any size. Text reaches the canvas as text and nothing else: no markup is made anywhere. Fonts differ between machines, and so do the pixels; that is why a meme is
- * named by its recipe.
+ * Paints a meme on a canvas of any size. Text is drawn as text and never becomes markup. Call
+ * `loadFontFor` first. Pixels differ between browsers, so a meme is identified by its recipe.
  */
 import type { MemeContentView, MemeLayer, MemePicture } from '../../bridge/memes'
 import { colourOf, INK, PAPER } from './art/shapes'
 import type { Shape } from './art/shapes'
 import { stickerOf } from './art/stickers'
 import { templateOf } from './art/templates'
+import { MONO, SANS } from './font'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
@@ -20,8 +21,6 @@ const MARGIN = 30
 const LINE_HEIGHT = 1.12
 /** Lines of one text after wrapping; more would leave the canvas anyway. */
 const LINES_MAX = 12
-const SANS = "'Arial Black', system-ui, 'Segoe UI', Roboto, 'Noto Sans', 'Liberation Sans', sans-serif"
-const MONO = "ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', monospace"
 
 const fonts: Record<TextLayer['style'], (size: number) => string> = {
   bold: size => `800 ${size}px ${SANS}`,

@@ -1,5 +1,6 @@
 /** Memes as small pictures: each is painted once, one a frame, so that a long gallery never holds up the page. */
 import type { MemeContentView } from '../../bridge/memes'
+import { loadFontFor, textOf } from './font'
 import { paintMeme } from './painter'
 
 /** Pictures kept: 64 of 480² are about 60 MB of pixels, and more than a tall screen shows. */
@@ -23,6 +24,7 @@ export function thumbnailOf(id: string, content: MemeContentView, use: PictureUs
     return known
   }
   const made = queue.then(async () => {
+    await loadFontFor(textOf(content))
     await nextFrame()
     const side = SIDES[use]
     const canvas = new OffscreenCanvas(side, side)

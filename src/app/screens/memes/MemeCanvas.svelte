@@ -3,6 +3,7 @@
   import { memeText } from '../../i18n/memes'
   import { describeMeme } from '../../memes/describe'
   import { strokeOf } from '../../memes/edit'
+  import { loadFontFor, textOf } from '../../memes/font'
   import { extentOf, layerAt, paintMeme, paintOver, UNITS } from '../../memes/painter'
   import type { Studio } from '../../memes/studio.svelte'
 
@@ -95,11 +96,16 @@
     else gesture = null
   }
 
+  const text = $derived(textOf(studio.content))
+  /** Incremented when the font for `text` is ready, to trigger a repaint. */
+  let fontVersion = $state(0)
+  $effect(() => void loadFontFor(text).then(() => fontVersion++))
+
   /** What lies under the line that is being drawn: painted once, however long the line gets. */
   let under: { canvas: OffscreenCanvas; of: unknown[] } | null = null
 
   function painted(): OffscreenCanvas {
-    const of = [studio.draft, studio.backdrop, side]
+    const of = [studio.draft, studio.backdrop, side, fontVersion]
     if (under === null || under.of.some((each, i) => each !== of[i])) {
       const canvas = new OffscreenCanvas(side, side)
       paintMeme(canvas.getContext('2d')!, studio.content, side, studio.backdrop?.bitmap ?? null)
@@ -138,7 +144,7 @@
   // Once a frame at most, however fast the hand is.
   let frame = 0
   $effect(() => {
-    void [studio.content, studio.selected, studio.drawing, studio.backdrop, trail, studio.pen, side]
+    void [studio.content, studio.selected, studio.drawing, studio.backdrop, trail, studio.pen, side, fontVersion]
     cancelAnimationFrame(frame)
     frame = requestAnimationFrame(paint)
     return () => cancelAnimationFrame(frame)

@@ -8,6 +8,7 @@
   import { memeHref } from '../../routes'
   import { saveFile } from '../../saveFile'
   import { browserStorage } from '../../state/remembered'
+  import { loadFontFor, textOf } from '../../memes/font'
   import { paintMeme } from '../../memes/painter'
   import { Studio } from '../../memes/studio.svelte'
   import LayerList from './LayerList.svelte'
@@ -88,6 +89,7 @@
     const canvas = new OffscreenCanvas(EXPORT_SIDE, EXPORT_SIDE)
     const context = canvas.getContext('2d')
     if (!context) return
+    await loadFontFor(textOf(studio.content))
     paintMeme(context, studio.content, EXPORT_SIDE, studio.backdrop?.bitmap ?? null)
     const png = await canvas.convertToBlob({ type: 'image/png' })
     saveFile(`quorumble-${studio.draft.kind}.png`, png, png.type)

@@ -1,0 +1,17 @@
+/** The page's font on a canvas. Unlike DOM text, a canvas is not redrawn when a font arrives. */
+import type { MemeContentView } from '../../bridge/memes'
+
+/** Must match `--sans` and `--mono` in tokens.css: a canvas cannot read custom properties. */
+export const SANS = "'Roboto Variable', Roboto, Arial, 'Liberation Sans', sans-serif"
+export const MONO = "ui-monospace, 'SF Mono', 'Cascadia Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace"
+
+/** All the text in a meme. */
+export function textOf(content: MemeContentView): string {
+  if (content.format !== 'picture') return content.text
+  return content.picture.layers.map(layer => (layer.kind === 'text' ? layer.text : '')).join(' ')
+}
+
+/** Loads the font files that `text` needs. If a download fails, the canvas uses a fallback font. */
+export async function loadFontFor(text: string): Promise<void> {
+  await document.fonts.load(`1em ${SANS}`, text).catch(() => undefined)
+}
