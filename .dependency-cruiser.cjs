@@ -33,6 +33,10 @@ const LAB = '^src/bridge/lab(Link)?[.]ts$'
 const PORTS = '^src/node/(ports|clock|peerIds|plots/plotDisk)[.]ts$'
 /** What stands in a browser's bundle for a module of libp2p (vite.config.ts). */
 const LEFT_OUT = '^src/platform/libp2p/leftOut/'
+/** Signs with our own variable-time curve, for simulations and tests. */
+const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
+/** Entry points that start the simulator: its worker, and the dispatcher behind `quorumble sim`. */
+const SIM_STARTERS = '^(workers/sim[.]worker|headless/command)[.]ts$'
 /** Adapters that need Node itself. */
 const HEADLESS = '^src/platform/(headless/|crypto/nodeFast[.]ts$)'
 /** The one file of the page that wires the rtc bridge. */
@@ -170,6 +174,23 @@ module.exports = {
       }
     ),
     ...layer('app-rtc-wire', 'The one file that wires the rtc bridge.', { path: RTC_WIRE }, { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }),
+    {
+      name: 'secrets-stay-in-the-library',
+      severity: 'error',
+      comment: 'Code that computes with secret keys must not reach our own curve arithmetic.',
+      from: { path: '^src/core/crypto/secretKey[.]ts$' },
+      to: { path: ['^src/core/wasm/', '^src/core/crypto/(field|points)[.]ts$'], reachable: true }
+    },
+    {
+      name: 'insecure-signer-is-for-simulations',
+      severity: 'error',
+      comment: 'The fast signer leaks its key through timing, so no real node may reach it, even indirectly.',
+      from: {
+        path: '^(src/(core|agent|node|platform|tab|bridge|app)|workers|headless)/',
+        pathNot: [TESTS, '/testing/', '^src/platform/contract/', SIM_STARTERS, INSECURE_SIGNER]
+      },
+      to: { path: INSECURE_SIGNER, reachable: true }
+    },
     {
       name: 'nobody-imports-the-page',
       severity: 'error',

@@ -29,17 +29,25 @@ export function timeOnce(run: () => void): number {
   return nowMs() - started
 }
 
+/** Runs once. @returns milliseconds of this process's CPU time, which other processes do not inflate */
+export function cpuTimeOnce(run: () => void): number {
+  const before = process.cpuUsage()
+  run()
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1000
+}
+
 /**
  * Runs each candidate once per round until the budget is spent.
  * @param budgetMs wall time for all candidates together
  * @returns lower quartile of the milliseconds per call of each candidate, in their order
  */
-export function takeTurns(candidates: readonly (() => void)[], budgetMs: number): number[] {
+export function takeTurns(candidates: readonly (() => void)[], budgetMs: number, time = timeOnce): number[] {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const candidate of candidates) candidate()
   const times = candidates.map((): number[] => [])
   const until = nowMs() + budgetMs
   for (let round = 0; round < MAX_ROUNDS && (round < MIN_ROUNDS || nowMs() < until); round++) {
-    candidates.forEach((candidate, i) => times[i]!.push(timeOnce(candidate)))
+    candidates.forEach((candidate, i) => times[i]!.push(time(candidate)))
   }
   return times.map(lowerQuartile)
 }

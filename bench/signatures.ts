@@ -1,18 +1,23 @@
-/** One signature, by each way through the rule of src/core/crypto/verifier.ts. */
+/** CPU time of one signature or VRF proof, made and verified by each implementation. */
+import { createSigner } from '../src/core/crypto/ed25519'
 import type { SignatureCheck } from '../src/core/crypto/ed25519'
+import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
+import { NOBLE_CURVE } from '../src/core/crypto/publicCurve'
+import { hashToScalar, numberBytes } from '../src/core/crypto/scalars'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
 import type { SyncFastVerifier } from '../src/core/crypto/verifier'
+import { verifyVrf } from '../src/core/crypto/vrf'
 import { voteBytes } from '../src/core/signing'
 import { createNetwork, voteFor } from '../src/core/testing/network'
-import { createNodeFast } from '../src/platform/crypto/nodeFast'
-import { takeTurns } from './measure'
+import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
+import { cpuTimeOnce, takeTurns } from './measure'
 import { duration, times } from './report'
 import type { Report } from './report'
 
 /** Signatures per round: few, so that most rounds of the slow way end before the scheduler gives the processor to somebody else. */
 const SIGNATURES = 8
-const BUDGET_MS = 6_000
+const BUDGET_MS = 20_000
 
 /** Votes of as many members for one block each: what a node checks most. */
 function votes(): SignatureCheck[] {
@@ -28,24 +33,41 @@ function checkAll(checks: readonly SignatureCheck[], fast: SyncFastVerifier | nu
   for (const check of checks) if (verifier.verify(check) !== expected) throw new Error('a verdict is wrong: nothing measured here would mean anything')
 }
 
+/** The curve work of one verification where WebAssembly is not running. */
+function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): void {
+  NOBLE_CURVE.keyCommitment(signature.subarray(32), numberBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)), publicKey)
+}
+
 export function signatures(): Report {
   const checks = votes()
   const forged = checks.map((check, i) => ({ ...check, message: checks[(i + 1) % SIGNATURES]!.message }))
   const fast = createNodeFast()
   const warm = new VerificationCache()
+  const seed = new Uint8Array(32).fill(1)
+  const [tab, server, simulator] = [createSigner(seed), createSigner(seed, nodeFastSign), createInsecureSigner(seed)]
+  const messages = checks.map(check => check.message)
+  const proofs = messages.map(message => tab.prove(message))
   const ways: [what: string, run: () => void][] = [
-    ['the rule, node:crypto says yes', () => checkAll(checks, fast, true)],
-    ['the rule without a platform’s verifier (own WebAssembly)', () => checkAll(checks, null, true)],
-    ['seen before (cache hit)', () => checkAll(checks, fast, true, warm)],
-    ['forged: node:crypto says no, ZIP215 decides', () => checkAll(forged, fast, false)]
+    ['verify: node:crypto', () => checkAll(checks, fast, true)],
+    ['verify: own WebAssembly', () => checkAll(checks, null, true)],
+    ['verify: @noble/ed25519', () => checks.forEach(commitWithLibrary)],
+    ['verify: cached verdict', () => checkAll(checks, fast, true, warm)],
+    ['verify: forged, ZIP215 decides', () => checkAll(forged, fast, false)],
+    ['sign: @noble/ed25519 (tab)', () => messages.forEach(message => tab.sign(message))],
+    ['sign: node:crypto (server)', () => messages.forEach(message => server.sign(message))],
+    ['sign: own WebAssembly (simulator)', () => messages.forEach(message => simulator.sign(message))],
+    ['VRF prove: @noble/ed25519 (tab, server)', () => messages.forEach(message => tab.prove(message))],
+    ['VRF prove: own WebAssembly (simulator)', () => messages.forEach(message => simulator.prove(message))],
+    ['VRF verify: own WebAssembly', () => messages.forEach((message, i) => verifyVrf(tab.publicKey, message, proofs[i]!))]
   ]
   const measured = takeTurns(
     ways.map(([, run]) => run),
-    BUDGET_MS
+    BUDGET_MS,
+    cpuTimeOnce
   ).map(ms => ms / SIGNATURES)
   return {
-    title: 'Signatures: one check',
-    ratioOf: 'of node:crypto',
+    title: 'Signatures and VRF proofs: CPU time of one operation',
+    ratioOf: 'of a node:crypto check',
     rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
   }
 }

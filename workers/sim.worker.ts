@@ -2,13 +2,12 @@
 import '../src/bridge/loadPart'
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
-import { openSign } from '../src/core/crypto/openSign'
 import { systemClock } from '../src/platform/systemClock'
 import { SimService } from '../src/sim/service/simService'
 import type { SimPlatform } from '../src/sim/simulation'
 import { tabComputeThread } from '../src/tab/computeThread'
 
-const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, fastSign: openSign, openJudge: () => tabComputeThread(true) })
+const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openJudge: () => tabComputeThread(true) })
 
 /** Half a megabyte that only somebody's own rules need. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()

@@ -12,7 +12,7 @@ import { RankedRounds } from '../core/consensus/rankedRounds'
 import type { ConsensusAction } from '../core/consensus/rankedRounds'
 import { admitVote } from '../core/consensus/voteGuard'
 import type { VoteRow } from '../core/consensus/voteGuard'
-import { createSigner } from '../core/crypto/ed25519'
+import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import type { Signer } from '../core/crypto/ed25519'
 import { taggedHash } from '../core/crypto/hash'
 import { familiesOf, familyModule } from '../core/families/registry'
@@ -73,7 +73,7 @@ export class Table {
   readonly #keys: readonly string[]
 
   constructor(readonly seatRules: SeatRules) {
-    this.signers = Array.from({ length: SEATS }, (_, i) => createSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF))
+    this.signers = Array.from({ length: SEATS }, (_, i) => createInsecureSigner(taggedHash('explore-key', u32le(i)), undefined, MODEL_VRF))
     this.#keys = this.signers.map(({ publicKey }) => toHex(publicKey))
     const { rules, state } = this.#network()
     this.rules = rules

@@ -4,7 +4,7 @@
  */
 import { equalBytes, hexOf } from '../core/bytes'
 import { isLastOfEpoch } from '../core/consensus/validatorSet'
-import { createSigner } from '../core/crypto/ed25519'
+import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import type { SignatureCheck, Signer } from '../core/crypto/ed25519'
 import { makeStateHeader } from '../core/light/stateHeader'
 import type { StateHeader } from '../core/light/schema'
@@ -93,13 +93,13 @@ export class LightCrowd {
     draw: Random
   ) {
     this.#draw = draw
-    this.#invented = Array.from({ length: INVENTED_VALIDATORS }, () => createSigner(draw.bytes(32)))
+    this.#invented = Array.from({ length: INVENTED_VALIDATORS }, () => createInsecureSigner(draw.bytes(32)))
     for (let i = 0; i < count; i++) this.#join()
   }
 
   #join(): void {
     const { genesis } = this.simulation
-    const core = new LightCore({ genesis, signer: createSigner(this.#draw.bytes(32)), name: null })
+    const core = new LightCore({ genesis, signer: createInsecureSigner(this.#draw.bytes(32)), name: null })
     const ingress = new Ingress({ networkId: core.network.networkId, finalHeight: () => core.head.height, setAt: () => null, isAgent: () => false })
     this.lights.push({ core, ingress, wakeAt: this.simulation.now, members: '' })
     this.#give(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })

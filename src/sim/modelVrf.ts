@@ -3,8 +3,8 @@
  * three milliseconds for each block of each proposer. Never for a live network.
  */
 import { concat, equalBytes } from '../core/bytes'
-import { publicKeyOf } from '../core/crypto/ed25519'
 import { taggedHash } from '../core/crypto/hash'
+import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import { VRF_PROOF_BYTES } from '../core/crypto/vrf'
 import type { VrfScheme } from '../core/crypto/vrfScheme'
 
@@ -20,7 +20,7 @@ function outputOf(proof: Uint8Array): Uint8Array {
 
 export const MODEL_VRF: VrfScheme = {
   prover(secret) {
-    const publicKey = publicKeyOf(secret)
+    const { publicKey } = createInsecureSigner(secret)
     return alpha => proofOf(publicKey, alpha)
   },
   verify: (publicKey, alpha, proof) => (equalBytes(proof, proofOf(publicKey, alpha)) ? outputOf(proof) : null),

@@ -8,7 +8,7 @@ import { equalBytes, toHex } from '../core/bytes'
 import type { ChainRules } from '../core/chain/execute'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 import type { ComputeThread } from '../core/crypto/computeThread'
-import { createSigner } from '../core/crypto/ed25519'
+import { createInsecureSigner } from '../core/crypto/insecureSigner'
 import type { FastSign, SignatureCheck, Signer } from '../core/crypto/ed25519'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createSyncVerifier } from '../core/crypto/verifier'
@@ -196,7 +196,7 @@ export class Simulation {
     this.network = new SimNetwork(nodes, scenario.latencyMs, new Random(seed, streams.network))
     const vrf = platform.vrf ?? ECVRF
     const exact = plan.length === 0 && !scenario.taste && scenario.clockOffsetMs === 0 && scenario.clockDriftMilli === 0
-    const signers = Array.from({ length: nodes }, () => this.#known(createSigner(keys.bytes(32), platform.fastSign, vrf)))
+    const signers = Array.from({ length: nodes }, () => this.#known(createInsecureSigner(keys.bytes(32), platform.fastSign, vrf)))
     for (let twin = nodes - scenario.clones; twin < nodes; twin++) signers[twin] = signers[twin - scenario.clones]!
     this.genesis = genesisOf(scenario, signers, keys)
     this.rules = { genesis: this.genesis, networkId: networkIdOf(this.genesis), familyOf: scenario.familyOf?.(this.genesis) ?? familiesOf(this.genesis), vrf }

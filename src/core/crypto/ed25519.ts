@@ -26,16 +26,15 @@
  * gets such a key by honest means, so registration refuses them (`isAcceptableKey`), and the verdict on signatures stays the same
  * for all keys.
  */
-import { hashes, verify as nobleVerify } from '@noble/ed25519'
-import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, equalBytes } from '../bytes'
-import { BASE, commitment, expandSecret, GROUP_ORDER, hashToScalar, multiplesOfKey, numberBytes, secretMultiple } from './curve'
+import { verify as nobleVerify } from '@noble/ed25519'
+import { equalBytes } from '../bytes'
+import { curve } from './curve'
+import { GROUP_ORDER, hashToScalar, numberBytes } from './scalars'
+import { publicKeyOf, sign } from './secretKey'
 import { ECVRF } from './vrfScheme'
 import type { VrfScheme } from './vrfScheme'
 
-export { isAcceptableKey } from './curve'
-
-hashes.sha512 = sha512
+export { publicKeyOf, sign } from './secretKey'
 
 /** Length of a public key and of a secret seed, in bytes (RFC 8032 §5.1.5). */
 export const KEY_BYTES = 32
@@ -64,31 +63,13 @@ export interface Signer {
  */
 export type FastSign = (secret: Uint8Array) => (message: Uint8Array) => Uint8Array
 
-/** The public key of a 32-byte seed. @throws RangeError for another length */
-export function publicKeyOf(secret: Uint8Array): Uint8Array {
-  return expandSecret(secret).publicKey
-}
-
-/** RFC 8032 §5.1.6 for one seed, whose key is prepared once. @param commit the encoded multiple of the base point */
-export function signerOf(secret: Uint8Array, commit = (nonce: bigint) => secretMultiple(BASE, nonce)): (message: Uint8Array) => Uint8Array {
-  const { scalar, prefix, publicKey } = expandSecret(secret)
-  return message => {
-    const nonce = hashToScalar(prefix, message)
-    const r = commit(nonce)
-    const challenge = hashToScalar(r, publicKey, message)
-    return concat(r, numberBytes((nonce + challenge * scalar) % GROUP_ORDER))
-  }
-}
-
-/** RFC 8032 §5.1.6. Begin the message with a domain tag and the network id. @throws RangeError unless the secret has 32 bytes */
-export function sign(message: Uint8Array, secret: Uint8Array): Uint8Array {
-  return signerOf(secret)(message)
-}
+/** Whether a key may be registered: the canonical encoding of a point that is not of small order. */
+export const isAcceptableKey = (publicKey: Uint8Array): boolean => curve.isAcceptableKey(publicKey)
 
 /** A signer of this seed. The seed is copied: clearing the caller's array does not break the signer. @throws RangeError unless the secret has 32 bytes */
 export function createSigner(secret: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
   const seed = secret.slice()
-  return { publicKey: publicKeyOf(seed), sign: fastSign ? fastSign(seed) : signerOf(seed), prove: vrf.prover(seed) }
+  return { publicKey: publicKeyOf(seed), sign: fastSign ? fastSign(seed) : message => sign(message, seed), prove: vrf.prover(seed) }
 }
 
 /** L = 2²⁵² + 27742317777372353535851937790883648493, the order of the base point (RFC 8032 §5.1), 32 bytes little-endian. */
@@ -110,9 +91,9 @@ export function isWellFormed(check: SignatureCheck): boolean {
 
 /** R = sB − kA to the byte, under an acceptable key: true of every honest signature. Like a platform's verifier it is narrower than ZIP215. @param check well-formed */
 export function holdsPlainly({ publicKey, message, signature }: SignatureCheck): boolean {
-  const key = multiplesOfKey(publicKey)
   const r = signature.slice(0, KEY_BYTES)
-  return key !== null && equalBytes(r, commitment(signature.slice(KEY_BYTES), BASE, numberBytes(hashToScalar(r, publicKey, message)), key))
+  const expected = curve.keyCommitment(signature.slice(KEY_BYTES), numberBytes(hashToScalar(r, publicKey, message)), publicKey)
+  return expected !== null && equalBytes(r, expected)
 }
 
 /**

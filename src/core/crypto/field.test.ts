@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { numberBytes, toNumber } from './curve'
 import { add, copy, invert, multiply, pack, reserve, rootOfRatio, square, subtract, unpack, ZERO } from './field'
+import { numberBytes, toNumber } from './scalars'
 
 const P = 2n ** 255n - 19n
 const mod = n => ((n % P) + P) % P

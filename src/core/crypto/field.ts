@@ -1,21 +1,41 @@
 /** Elements of the curve's field, by their addresses in the memory of fieldCode.ts. Whoever needs one reserves it once and uses it again and again; a result may take the place of an argument. */
 import { assert } from '../result'
 import { instantiate } from '../wasm/instance'
+import type { Running } from '../wasm/instance'
 import { ELEMENT, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 
-/** Pages of 64 KiB: the tables of all keys that curve.ts keeps, and of the base point. A page that is never written takes no memory. */
+/** Pages of 64 KiB: the tables of all keys that wasmCurve.ts keeps, and of the base point. A page that is never written takes no memory. */
 const MEMORY_PAGES = 112
 
-const running = instantiate<FieldFunctions>(fieldCode(MEMORY_PAGES))
-export const { multiply, square, add, subtract, pickOfRow, pickOfTwo } = running
-const words = new Int32Array(running.memory.buffer)
+function start(): Running<FieldFunctions> | null {
+  try {
+    return instantiate<FieldFunctions>(fieldCode(MEMORY_PAGES))
+  } catch {
+    return null
+  }
+}
+
+function unavailable(): never {
+  throw new Error('The WebAssembly field is not running; check HAS_WASM_FIELD first.')
+}
+
+const running = start()
+/** False if WebAssembly is missing or refused the module. Nothing here can compute in that case. */
+export const HAS_WASM_FIELD = running !== null
+export const { multiply, square, add, subtract }: FieldFunctions = running ?? {
+  multiply: unavailable,
+  square: unavailable,
+  add: unavailable,
+  subtract: unavailable
+}
+const words = new Int32Array(running?.memory.buffer ?? new ArrayBuffer(0))
 let reserved = 0
 
 /** @returns the address of so many bytes, all zero; they are never given back */
 export function reserve(bytes = ELEMENT): number {
   reserved += bytes
-  assert(reserved <= words.byteLength, 'room for the curve')
+  assert(!HAS_WASM_FIELD || reserved <= words.byteLength, 'room for the curve')
   return reserved - bytes
 }
 
@@ -86,7 +106,7 @@ export const invert = (out: number, a: number): void => power(out, a, [0, 1, 0, 
 
 const [ROOT_OF_MINUS_ONE, squared, rest] = [small(2), reserve(), reserve()]
 // 2^((p − 1)/4), as 2 is no square.
-power(ROOT_OF_MINUS_ONE, ROOT_OF_MINUS_ONE, [0, 1, 1])
+if (HAS_WASM_FIELD) power(ROOT_OF_MINUS_ONE, ROOT_OF_MINUS_ONE, [0, 1, 1])
 
 /** A square root of u/v, from u·(uv)^((p − 5)/8). `out` is neither argument. @returns false: there is none */
 export function rootOfRatio(out: number, u: number, v: number): boolean {

@@ -1,10 +1,10 @@
 /**
- * Arithmetic modulo p = 2²⁵⁵ − 19 in WebAssembly. An element is ten signed words, limb i counting 2^⌈25.5·i⌉. No function branches on a value or reads at an address that depends on one.
+ * Arithmetic modulo p = 2²⁵⁵ − 19 in WebAssembly. An element is ten signed words, limb i counting 2^⌈25.5·i⌉.
  *
  * A product has limbs within their widths, but for a carry of a few bits. Sums and differences carry nothing. Factors that are made of j and k products fit into 64 bits while j·k ≤ 16:
  * the fullest column is below 124.5 · 2⁵² · j·k.
  */
-import { ADD, assemble, constant, get, I64, leb, set } from '../wasm/assembler'
+import { ADD, assemble, constant, get, I64, set } from '../wasm/assembler'
 import type { Code, FunctionCode } from '../wasm/assembler'
 
 /** Words of an element, and its bytes. */
@@ -12,14 +12,12 @@ export const LIMBS = 10
 export const ELEMENT = 4 * LIMBS
 /** Bytes of a point: four elements. */
 export const POINT = 4 * ELEMENT
-/** Points in a row of a table for secrets: 0·P to 8·P. */
-const ROW_POINTS = 9
 
 export const widthOf = (limb: number): number => 26 - (limb & 1)
 
 const each = (count: number, code: (i: number) => Code): Code => Array.from({ length: count }, (_, i) => code(i)).flat()
 /** Instructions on 64 bits. */
-const [SUM, PRODUCT, BOTH, EITHER, SHIFT_DOWN] = [0x7c, 0x7e, 0x83, 0x84, 0x87]
+const [SUM, PRODUCT, BOTH, SHIFT_DOWN] = [0x7c, 0x7e, 0x83, 0x87]
 const times = (factor: number): Code => (factor === 1 ? [] : [...constant(factor, I64), PRODUCT])
 
 /** Two chains of carries side by side, so that a processor need not wait for either. */
@@ -60,29 +58,10 @@ const limbByLimb = (operation: Code): FunctionCode => ({
   body: each(LIMBS, i => [...get(0), ...get(1), 0x28, 2, 4 * i, ...get(2), 0x28, 2, 4 * i, ...operation, 0x36, 2, 4 * i])
 })
 
-/** (out, first, index): one of so many points that lie in a row. All are read, and all but one are masked away. */
-const pick = (count: number): FunctionCode => ({
-  parameters: 3,
-  locals: [[count, I64]],
-  body: [
-    // (index ^ i) − 1 is negative for one i alone.
-    ...each(count, i => [...get(2), ...constant(i), 0x73, ...constant(1), 0x6b, 0xac, ...constant(63, I64), SHIFT_DOWN, ...set(3 + i)]),
-    ...each(POINT / 8, word => [
-      ...get(0),
-      ...constant(0, I64),
-      ...each(count, i => [...get(1), 0x29, 3, ...leb(i * POINT + 8 * word), ...get(3 + i), BOTH, EITHER]),
-      ...[0x37, 3, ...leb(8 * word)]
-    ])
-  ]
-})
-
-/** Arguments are addresses, but for the index of a pick. */
-export type FieldFunctions = Record<'multiply' | 'add' | 'subtract' | 'pickOfRow' | 'pickOfTwo', (out: number, a: number, b: number) => void> & {
+/** All arguments are addresses. */
+export type FieldFunctions = Record<'multiply' | 'add' | 'subtract', (out: number, a: number, b: number) => void> & {
   square: (out: number, a: number) => void
 }
 
 export const fieldCode = (memoryPages: number): Uint8Array =>
-  assemble(
-    { multiply: product(false), square: product(true), add: limbByLimb(ADD), subtract: limbByLimb([0x6b]), pickOfRow: pick(ROW_POINTS), pickOfTwo: pick(2) },
-    memoryPages
-  )
+  assemble({ multiply: product(false), square: product(true), add: limbByLimb(ADD), subtract: limbByLimb([0x6b]) }, memoryPages)

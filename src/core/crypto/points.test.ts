@@ -38,6 +38,6 @@ it.each([
     table.fill(p)
     const bytes = toLittleEndian(scalar).subarray(0, scalar < 2n ** 128n ? 16 : 32)
     const expected = encode(multiply(point, scalar))
-    for (const isSecret of width === 4 ? [false, true] : [false]) expect(encodePoint(table.times(out, bytes, isSecret))).toEqual(expected)
+    expect(encodePoint(table.times(out, bytes))).toEqual(expected)
   })
 })

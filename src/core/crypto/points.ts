@@ -3,25 +3,7 @@
  * small order. An *addend* is a point made ready to be added: Y + X, Y − X, 2Z, 2dT.
  */
 import { equalBytes } from '../bytes'
-import {
-  add,
-  copy,
-  invert,
-  isZero,
-  multiply,
-  ONE,
-  pack,
-  pickOfRow,
-  pickOfTwo,
-  reserve,
-  rootOfRatio,
-  signOf,
-  small,
-  square,
-  subtract,
-  unpack,
-  ZERO
-} from './field'
+import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, rootOfRatio, signOf, small, square, subtract, unpack, ZERO } from './field'
 import { ELEMENT, POINT } from './fieldCode'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
@@ -35,13 +17,14 @@ const [Y, Z, T] = [ELEMENT, 2 * ELEMENT, 3 * ELEMENT]
 export const newPoint = (): number => reserve(POINT)
 
 const [a, b, c, d, e] = [reserve(), reserve(), reserve(), reserve(), reserve()]
-/** `opposite` lies right behind `addend`. */
 const [addend, opposite, walker] = [newPoint(), newPoint(), newPoint()]
 
 /** d = −121665/121666. */
 const D = small(121_666)
-invert(D, D)
-multiply(D, D, small(-121_665))
+if (HAS_WASM_FIELD) {
+  invert(D, D)
+  multiply(D, D, small(-121_665))
+}
 
 function setNeutral(p: number): void {
   copy(p, ZERO)
@@ -137,6 +120,12 @@ export function decodePoint(p: number, bytes: Uint8Array): boolean {
   return equalBytes(encoding(p, p + Y), bytes)
 }
 
+/** Sets `p` to the base point, whose y is 4/5. @returns `p` */
+export function decodeBasePoint(p: number): number {
+  decodePoint(p, new Uint8Array(POINT_BYTES).fill(0x66).fill(0x58, 0, 1))
+  return p
+}
+
 /** RFC 8032 §5.1.2. */
 export function encodePoint(p: number): Uint8Array {
   invert(c, p + Z)
@@ -162,7 +151,7 @@ export class Multiples {
   readonly #stretch: number
   readonly #rowPoints: number
 
-  /** @param rows a power of two up to 32 @param width bits of a digit; eight take half the time, and are for public scalars only */
+  /** @param rows a power of two up to 32 @param width bits of a digit; eight take half the time */
   constructor(
     readonly rows: number,
     readonly width: 4 | 8 = 4
@@ -191,30 +180,21 @@ export class Multiples {
   }
 
   /**
+   * Runs in variable time, so the scalar must be public.
    * @param scalar little-endian, below 2²⁵⁴
-   * @param isSecret then the steps and the addresses are the same whatever the scalar is
    * @returns `out`
    */
-  times(out: number, scalar: Uint8Array, isSecret: boolean): number {
+  times(out: number, scalar: Uint8Array): number {
     readDigits(scalar, this.width)
     setNeutral(out)
     for (let place = Math.min(this.#stretch - 1, 2 * scalar.length); place >= 0; place--) {
       for (let row = 0; row < this.rows; row++) {
         const first = this.#table + row * this.#rowPoints * POINT
         const digit = digits[row * this.#stretch + place]!
-        if (isSecret) addAddend(out, pickUnseen(first, digit))
-        else if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT : negateAddend(opposite, first - digit * POINT))
+        if (digit !== 0) addAddend(out, digit > 0 ? first + digit * POINT : negateAddend(opposite, first - digit * POINT))
       }
       if (place > 0) double(out, this.width)
     }
     return out
   }
-}
-
-function pickUnseen(first: number, digit: number): number {
-  const sign = digit >> 31
-  pickOfRow(addend, first, (digit ^ sign) - sign)
-  negateAddend(opposite, addend)
-  pickOfTwo(addend, addend, sign & 1)
-  return addend
 }

@@ -4,7 +4,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, fromHex, toHex, utf8 } from '../bytes'
 import { isAcceptableKey, KEY_BYTES, publicKeyOf } from './ed25519'
-import { verifyVrf, VRF_OUTPUT_BYTES, VRF_PROOF_BYTES, vrfOutput, vrfProver } from './vrf'
+import { vrfProver } from './secretKey'
+import { verifyVrf, VRF_OUTPUT_BYTES, VRF_PROOF_BYTES, vrfOutput } from './vrf'
 
 const hex = (text: string) => fromHex(text) as Uint8Array
 const { n: L, p: P } = Point.CURVE()

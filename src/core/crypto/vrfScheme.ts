@@ -1,5 +1,6 @@
 /** A verifiable random function, as the chain uses it. One scheme holds for a whole network. */
-import { vrfProver, verifyVrf, vrfOutput } from './vrf'
+import { vrfProver } from './secretKey'
+import { verifyVrf, vrfOutput } from './vrf'
 
 export interface VrfScheme {
   /** @param secret 32-byte Ed25519 seed, not changed later. @returns gives the one 80-byte proof of this key for an input */

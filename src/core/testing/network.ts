@@ -8,7 +8,7 @@ import type { BlockEntry } from '../chain/blockTree'
 import { buildBlock } from '../chain/execute'
 import type { ChainRules } from '../chain/execute'
 import { encode } from '../codec'
-import { createSigner } from '../crypto/ed25519'
+import { createInsecureSigner } from '../crypto/insecureSigner'
 import type { Signer } from '../crypto/ed25519'
 import { taggedHash } from '../crypto/hash'
 import { ECVRF } from '../crypto/vrfScheme'
@@ -29,7 +29,7 @@ export const TEST_TIME = 1_700_000_000_000
 
 /** The signer with this number; number 0 … n − 1 are the founders of a test network. */
 export function signerAt(number: number): Signer {
-  return createSigner(taggedHash('test-key', u32le(number)))
+  return createInsecureSigner(taggedHash('test-key', u32le(number)))
 }
 
 /** What `createNetwork` makes: the rules, the keys of the founders, and a tree that holds nothing but genesis. */

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 import { sampleOf } from '../../../scripts/lib/tier.mjs'
 import { PIECE_MS, wordsUntil } from '../../bridge/lab'
 import { linkOf } from '../../bridge/labLink'
-import { openSign } from '../../core/crypto/openSign'
 import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { openSandbox } from '../../platform/sandbox/quickjs'
 import { linkOfSeed } from '../testing/links'
@@ -13,7 +12,7 @@ import { linesOfLink } from './linkRun'
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 
 /** As the worker of a page has it. */
-const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null, fastSign: openSign })
+const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null })
 
 /** Piece by piece, as a page asks for it. */
 async function wordsOnAPage(link: string): Promise<string> {

@@ -6,7 +6,7 @@ import { compareBytes, equalBytes, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { buildBlock } from '../../core/chain/execute'
 import { encode } from '../../core/codec'
-import { createSigner } from '../../core/crypto/ed25519'
+import { createInsecureSigner } from '../../core/crypto/insecureSigner'
 import type { Signer } from '../../core/crypto/ed25519'
 import type { Turn } from '../../core/families/family'
 import { nameToBytes } from '../../core/names'
@@ -182,7 +182,7 @@ export class Liar {
   /** One more agent of its own, as long as the network takes them. */
   #register(): Said[] {
     if (this.#sybils.length >= MAX_SYBILS) return []
-    const sybil = createSigner(this.random.bytes(32))
+    const sybil = createInsecureSigner(this.random.bytes(32))
     this.#sybils.push(sybil)
     const payload = encode(RegisterPayload, { name: nameToBytes(`Sybil ${this.#sybils.length}`), personality: 0, traitsHash: new Uint8Array(32) })
     const transaction = signTransaction(this.core.networkId, { kind: TX_REGISTER, sender: sybil.publicKey, nonce: 0, fee: 0n, payload }, sybil)

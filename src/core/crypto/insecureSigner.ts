@@ -1,0 +1,67 @@
+/**
+ * Fast signing and VRF proving for keys that are not secret: those of simulations and tests, which
+ * follow from a published seed. The bytes equal those of secretKey.ts, but the arithmetic is our
+ * own and its timing reveals the key. An import rule keeps real nodes from reaching this file.
+ */
+import { sha512 } from '@noble/hashes/sha2.js'
+import { concat } from '../bytes'
+import { curve } from './curve'
+import { createSigner } from './ed25519'
+import type { FastSign, Signer } from './ed25519'
+import { HAS_WASM_FIELD } from './field'
+import { decodeBasePoint, decodePoint, encodePoint, Multiples, newPoint, POINT_BYTES } from './points'
+import { GROUP_ORDER, hashToScalar, numberBytes, toNumber } from './scalars'
+import { ECVRF } from './vrfScheme'
+import type { VrfScheme } from './vrfScheme'
+import { challengeOf, hashToCurve } from './vrfSuite'
+
+const point = newPoint()
+const baseTable = new Multiples(16, 8)
+if (HAS_WASM_FIELD) baseTable.fill(decodeBasePoint(point))
+/** A proof multiplies H twice, which repays a few rows. */
+const hTable = new Multiples(4)
+
+const multiply = (table: Multiples, scalar: bigint): Uint8Array => encodePoint(table.times(point, numberBytes(scalar)))
+
+/** RFC 8032 §5.1.5. */
+function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicKey: Uint8Array } {
+  if (seed.length !== POINT_BYTES) throw new RangeError(`A seed must have ${POINT_BYTES} bytes (got ${seed.length}).`)
+  const hash = sha512(seed)
+  hash[0]! &= 248
+  hash[31] = (hash[31]! & 127) | 64
+  const scalar = toNumber(hash.subarray(0, POINT_BYTES)) % GROUP_ORDER
+  return { scalar, prefix: hash.slice(POINT_BYTES), publicKey: multiply(baseTable, scalar) }
+}
+
+function wasmSigner(seed: Uint8Array): Signer {
+  const { scalar, prefix, publicKey } = expand(seed)
+  const response = (nonce: bigint, challenge: bigint): Uint8Array => numberBytes((nonce + challenge * scalar) % GROUP_ORDER)
+  return {
+    publicKey,
+    sign(message) {
+      const nonce = hashToScalar(prefix, message)
+      const r = multiply(baseTable, nonce)
+      return concat(r, response(nonce, hashToScalar(r, publicKey, message)))
+    },
+    prove(alpha) {
+      const h = hashToCurve(curve, publicKey, alpha)
+      if (h === null) throw new Error('The VRF input does not hash to a curve point.')
+      decodePoint(point, h)
+      hTable.fill(point)
+      const nonce = hashToScalar(prefix, h)
+      const gamma = multiply(hTable, scalar)
+      const c = challengeOf(publicKey, h, gamma, multiply(baseTable, nonce), multiply(hTable, nonce))
+      return concat(gamma, c, response(nonce, toNumber(c)))
+    }
+  }
+}
+
+/** Like `createSigner`, for a seed that need not stay secret. */
+export function createInsecureSigner(seed: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
+  if (!HAS_WASM_FIELD) return createSigner(seed, fastSign, vrf)
+  const signer = wasmSigner(seed)
+  if (fastSign) signer.sign = fastSign(seed.slice())
+  // `wasmSigner` already proves ECVRF; only another scheme, such as the model, brings its own prover.
+  if (vrf.prover !== ECVRF.prover) signer.prove = vrf.prover(seed.slice())
+  return signer
+}

@@ -1,0 +1,107 @@
+import fc from 'fast-check'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { add, BASE, encode, encodings, L, multiply, SMALL_ORDER } from '../testing/edwards'
+import { curve } from './curve'
+import { createSigner, holdsPlainly } from './ed25519'
+import { createInsecureSigner } from './insecureSigner'
+import { NOBLE_CURVE } from './publicCurve'
+import { numberBytes, toNumber } from './scalars'
+import { verifyVrf } from './vrf'
+import { MAX_KEY_TABLES } from './wasmCurve'
+
+const seeds = fc.uint8Array({ minLength: 32, maxLength: 32 })
+
+it('round-trips scalars through little-endian bytes', () => {
+  fc.assert(fc.property(fc.bigInt({ min: 0n, max: 2n ** 256n - 1n }), number => toNumber(numberBytes(number)) === number))
+  expect([...numberBytes(0x0102n)].slice(0, 3)).toEqual([2, 1, 0])
+})
+
+describe('the WebAssembly curve', () => {
+  it('accepts a signature only under its own key, also after key tables were evicted', () => {
+    const message = Uint8Array.of(1)
+    const signers = Array.from({ length: MAX_KEY_TABLES + 20 }, (_, i) => createInsecureSigner(numberBytes(BigInt(i))))
+    const checks = signers.map(signer => ({ publicKey: signer.publicKey, message, signature: signer.sign(message) }))
+    expect([...checks, ...checks.toReversed(), ...checks].filter(check => !holdsPlainly(check))).toEqual([])
+    const swapped = checks.slice(0, 20).map((check, i) => ({ ...check, publicKey: checks[i + MAX_KEY_TABLES].publicKey }))
+    expect(swapped.filter(holdsPlainly)).toEqual([])
+  })
+
+  it('agrees with the library on valid, small-order, mixed-order and malformed points', () => {
+    expect(curve).not.toBe(NOBLE_CURVE)
+    const mixed = SMALL_ORDER.map((torsion, i) => encode(add(multiply(BASE, BigInt(i + 1)), torsion)))
+    const points = [...SMALL_ORDER.flatMap(encodings), ...mixed, ...fc.sample(seeds, { seed: 1, numRuns: 30 }), new Uint8Array(31), new Uint8Array(33)]
+    const scalars = [0n, 1n, L - 1n, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: 2, numRuns: 8 })].map(numberBytes)
+    points.forEach((p, i) => {
+      const [s, c, q] = [scalars[i % scalars.length], scalars[(3 * i + 1) % scalars.length], mixed[i % mixed.length]]
+      const results = each => [
+        each.isAcceptableKey(p),
+        each.clearCofactor(p),
+        each.keyCommitment(s, c, p),
+        each.commitment(s, p, c, q),
+        each.commitment(s, q, c, p)
+      ]
+      expect(results(curve)).toEqual(results(NOBLE_CURVE))
+    })
+  })
+
+  it('gives the simulator the same keys, signatures and proofs as a real node', () => {
+    fc.assert(
+      fc.property(seeds, fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 3 }), (seed, messages) => {
+        const results = signer => [signer.publicKey, ...messages.flatMap(message => [signer.sign(message), signer.prove(message)])]
+        expect(results(createInsecureSigner(seed))).toEqual(results(createSigner(seed)))
+      }),
+      { seed: 3, numRuns: 25 }
+    )
+  })
+})
+
+describe('with a substitute for WebAssembly', () => {
+  const [seed, message] = [new Uint8Array(32).fill(7), Uint8Array.of(1, 2, 3)]
+  const signer = createSigner(seed)
+  const [signature, proof] = [signer.sign(message), signer.prove(message)]
+
+  async function loadWith(webAssembly) {
+    vi.resetModules()
+    vi.stubGlobal('WebAssembly', webAssembly)
+    return { ...(await import('./ed25519')), ...(await import('./vrf')), ...(await import('./insecureSigner')) }
+  }
+  afterEach(() => {
+    vi.unstubAllGlobals()
+    vi.resetModules()
+  })
+
+  function refuse() {
+    throw new RangeError('Out of memory')
+  }
+
+  it.each([
+    ['missing', undefined],
+    ['refused', { Module: WebAssembly.Module, Instance: refuse }]
+  ])('signs, proves and verifies identically when it is %s', async (_, webAssembly) => {
+    const loaded = await loadWith(webAssembly)
+    const { publicKey } = signer
+    for (const each of [loaded.createSigner(seed), loaded.createInsecureSigner(seed)])
+      expect([each.publicKey, each.sign(message), each.prove(message)]).toEqual([publicKey, signature, proof])
+    expect([message, seed].map(signed => loaded.verifyZip215({ publicKey, message: signed, signature }))).toEqual([true, false])
+    expect([message, seed].map(alpha => loaded.verifyVrf(publicKey, alpha, proof))).toEqual([verifyVrf(publicKey, message, proof), null])
+    expect([publicKey, new Uint8Array(32)].map(loaded.isAcceptableKey)).toEqual([true, false])
+  })
+
+  it('a real signer never calls into it', async () => {
+    const { Module, Instance } = WebAssembly
+    let calls = 0
+    const counted = value => (typeof value === 'function' ? (...given) => (calls++, value(...given)) : value)
+    class CountingInstance {
+      constructor(module) {
+        this.exports = Object.fromEntries(Object.entries(new Instance(module).exports).map(([name, value]) => [name, counted(value)]))
+      }
+    }
+    const loaded = await loadWith({ Module, Instance: CountingInstance })
+    calls = 0
+    const real = loaded.createSigner(seed)
+    expect([loaded.publicKeyOf(seed), real.sign(message), real.prove(message)]).toEqual([signer.publicKey, signature, proof])
+    expect(calls).toBe(0)
+    loaded.createInsecureSigner(seed)
+    expect(calls).toBeGreaterThan(0)
+  })
+})

@@ -1,0 +1,61 @@
+/** `PublicCurve` on our own WebAssembly field arithmetic, with cached tables for known keys. */
+import { toHex } from '../bytes'
+import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, Multiples, newPoint, subtractPoint } from './points'
+import type { PublicCurve } from './publicCurve'
+
+/** Keys with a cached table: twice a full validator set. A miss costs about three verifications. */
+export const MAX_KEY_TABLES = 256
+/** Rows of a key's table, 23 kB in all; twice as many would save a twentieth of the time. */
+const KEY_ROWS = 16
+/** Rows of the base point's table, which every verification uses. */
+const BASE_ROWS = 32
+
+/** Call once, and only if `HAS_WASM_FIELD`: the tables occupy the field's memory permanently. */
+export function createWasmCurve(): PublicCurve {
+  const [left, right] = [newPoint(), newPoint()]
+  const base = new Multiples(BASE_ROWS).fill(decodeBasePoint(left))
+  const [first, second] = [new Multiples(1), new Multiples(1)]
+  /** Ordered from least to most recently used. */
+  const keyTables = new Map<string, Multiples>()
+
+  const isAcceptableKey = (publicKey: Uint8Array): boolean => decodePoint(left, publicKey) && clearCofactor(left)
+
+  function freeTable(): Multiples {
+    if (keyTables.size < MAX_KEY_TABLES) return new Multiples(KEY_ROWS)
+    const [name, table] = keyTables.entries().next().value!
+    keyTables.delete(name)
+    return table
+  }
+
+  function tableOfKey(publicKey: Uint8Array): Multiples | null {
+    const name = toHex(publicKey)
+    let table = keyTables.get(name)
+    if (table === undefined) {
+      if (!isAcceptableKey(publicKey)) return null
+      decodePoint(left, publicKey)
+      table = freeTable().fill(left)
+    }
+    keyTables.delete(name)
+    keyTables.set(name, table)
+    return table
+  }
+
+  function difference(s: Uint8Array, p: Multiples, c: Uint8Array, q: Multiples): Uint8Array {
+    subtractPoint(p.times(left, s), q.times(right, c))
+    return encodePoint(left)
+  }
+
+  return {
+    isAcceptableKey,
+    clearCofactor(p) {
+      if (!decodePoint(left, p)) return null
+      clearCofactor(left)
+      return encodePoint(left)
+    },
+    keyCommitment(s, c, publicKey) {
+      const key = tableOfKey(publicKey)
+      return key && difference(s, base, c, key)
+    },
+    commitment: (s, p, c, q) => (decodePoint(left, p) && decodePoint(right, q) ? difference(s, first.fill(left), c, second.fill(right)) : null)
+  }
+}
