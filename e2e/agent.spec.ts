@@ -18,7 +18,7 @@ const JOIN_MS = 30_000
 /** A few blocks, and a script's first decision with the interpreter still to be loaded, on a busy machine. */
 const SOON_MS = 40_000
 /** TESTING: how long a script may go on, and how long a node may be held up by one, ms. */
-const KILLED_WITHIN_MS = 500
+const KILLED_WITHIN_MS = 3150
 const NODE_GAP_MS = 250
 
 /** What `subscribe` tells of the agent; the product's promise, written down a second time on purpose. */

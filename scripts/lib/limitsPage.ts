@@ -73,9 +73,10 @@ const SECTIONS: readonly Section[] = [
       'src/agent/config/toml.ts MAX_TOML_LENGTH',
       'src/agent/social/cycle.ts INTENTS_PER_HEIGHT',
       'src/node/turns/agentRunner.ts MAX_SCRIPT_LENGTH MAX_STRIKES',
-      'src/platform/sandbox/scriptHost.ts WALL_MS',
+      'src/platform/sandbox/scriptHost.ts MIN_WALL_MS MAX_WALL_MS',
       'src/platform/sandbox/quickjs.ts FUEL STACK_BYTES',
       'src/agent/script/view.ts SCRIPT_MEMORY_BYTES',
+      'src/platform/sandbox/boundedMemory.ts INTERPRETER_BYTES',
       'src/agent/config/schema.ts MAX_SPEND_MILLI'
     ]
   },

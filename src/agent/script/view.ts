@@ -5,7 +5,7 @@
 
 import type { Personality } from '../../core/taste/personalities'
 
-/** Heap of a script: the view and the interpreter's own objects take about a third of a MiB. */
+/** Heap of one call of a script, all allocations together: the view and the built-in objects take about a third of a MiB of it. */
 export const SCRIPT_MEMORY_BYTES = 8 * 1024 * 1024
 /** Transactions that are listed, best fee first; `mempool.count` counts all. */
 export const VIEW_TRANSACTIONS = 32

@@ -95,6 +95,53 @@ describe('one call of a script', () => {
   })
 })
 
+describe('the memory limit', () => {
+  const MIB = 1024 * 1024
+  const holding = (count: number, item: string): string =>
+    `function decide() { const kept = []; for (let i = 0; i < ${count}; i++) kept.push(${item}); return kept.length }`
+  const OUT_OF_MEMORY = { ok: false, code: 'out-of-memory', message: expect.stringContaining('more than its 8 MiB') }
+  const FILL = 'for (;;) kept = { kept, more: [1, 2, 3] }'
+  const GREEDY = [
+    ['many small objects', holding(300_000, '{ i }')],
+    ['many strings', holding(200, '"x".repeat(100_000) + i')],
+    ['many arrays', holding(200, 'new Array(10_000).fill(i)')],
+    ['many buffers', holding(200, `new Uint8Array(${MIB})`)],
+    ['one growing array', 'function decide() { const kept = []; for (;;) kept.push(1, 2, 3, 4, 5, 6, 7, 8) }'],
+    ['one growing map', 'function decide() { const kept = new Map(); for (let i = 0; ; i++) kept.set(i, "v" + i) }'],
+    ['one large string', `function decide() { return "x".repeat(${9 * MIB}).length }`],
+    ['a large answer', `function decide() { return new Array(100).fill("x".repeat(${MIB})) }`],
+    ['a script that catches the error', `function decide() { let kept; try { ${FILL} } catch { kept = null } return true }`],
+    ['a script that fills the heap while loading', `let kept; try { ${FILL} } catch {} function decide() { return true }`],
+    ['pending promises', 'function decide() { for (;;) Promise.resolve(new Array(100).fill(0)).then(() => {}) }']
+  ]
+
+  it.each(GREEDY)('stops %s, and the next script has the whole heap', async (_name, source) => {
+    const sandbox = await openSandbox()
+    expect(sandbox.run(source, VIEW)).toMatchObject({ result: OUT_OF_MEMORY, memoryBytes: SCRIPT_MEMORY_BYTES })
+    expect(good(sandbox.run(holding(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
+  })
+
+  it('lies between 7.75 and 8 MiB of data', async () => {
+    const sandbox = await openSandbox()
+    expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
+    expect(sandbox.run(holding(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
+  })
+
+  it('does not shrink over many calls, whatever they leave behind', async () => {
+    const sandbox = await openSandbox()
+    const littering = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
+      function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
+    for (let call = 0; call < 30; call++) expect(good(sandbox.run(littering, VIEW))).toBe(true)
+    for (const [, source] of [...GREEDY, ...GREEDY]) expect(sandbox.run(source!, VIEW).result).toMatchObject(OUT_OF_MEMORY)
+    expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
+  })
+
+  it('names the line of a single allocation that is too large', async () => {
+    const { result } = (await openSandbox()).run(`function decide() {\n  return new ArrayBuffer(${9 * MIB})\n}`, VIEW)
+    expect(result).toMatchObject({ ...OUT_OF_MEMORY, line: 2 })
+  })
+})
+
 describe('the examples run as they are', () => {
   const bounds = { personality: personalityOf('lawful'), spendLeft: 500 }
   const others = ['bb', 'cc'].map(key => ({ ...ME, key: key.repeat(32), name: key, blocksMade: 3 }))
@@ -154,6 +201,11 @@ describe('hostile scripts, in a thread of its own', () => {
     expect(ends).toContain(run.result.ok ? 'decides' : run.result.code)
     // Whatever it was, the next script is not its victim.
     expect(good(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({ produce: true })
+  })
+
+  it('enforces the memory limit in the thread', async () => {
+    const run = await host.run('function decide() { return Array.from({ length: 200 }, () => new Uint8Array(1 << 20)).length }', VIEW)
+    expect(run.result).toMatchObject({ ok: false, code: 'out-of-memory' })
   })
 
   it('sees nothing of its host', async () => {

@@ -4,11 +4,13 @@
  *
  * Some builtins (long integers, regular expressions) do not look at the fuel while they work. The host of the worker has the last word on them (scriptHost.ts).
  */
-import { newQuickJSWASMModuleFromVariant } from 'quickjs-emscripten-core'
+import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core'
 import type { QuickJSContext, QuickJSHandle, QuickJSRuntime, QuickJSWASMModule } from 'quickjs-emscripten-core'
 import releaseSync from '@jitl/quickjs-wasmfile-release-sync'
 import { SCRIPT_MEMORY_BYTES } from '../../agent/script/view'
 import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
+import { createBoundedMemory } from './boundedMemory'
+import type { BoundedMemory } from './boundedMemory'
 
 /** Fuel of a script, in looks at it, each after ten thousand loops and calls of the interpreter: some 60 ms on the machine this was measured on. */
 export const FUEL = 200
@@ -27,9 +29,29 @@ export interface Sandbox {
 }
 
 export async function openSandbox(): Promise<Sandbox> {
-  const module = await newQuickJSWASMModuleFromVariant(releaseSync)
-  return { run: (source, view) => runOnce(module, source, view) }
+  const memory = createBoundedMemory()
+  // The cast bridges the DOM's type of a memory and ours, which also compiles for the server.
+  const module = await newQuickJSWASMModuleFromVariant(newVariant(releaseSync, { wasmMemory: memory.wasmMemory as never }))
+  // This context is never disposed: it holds the ballast for as long as the module lives.
+  const holder = module.newContext({ intrinsics: INTRINSICS })
+  holder.unwrapResult(holder.evalCode(BALLAST, 'ballast.js')).dispose()
+  memory.save()
+  return { run: (source, view) => runOnce(module, memory, source, view) }
 }
+
+/**
+ * The smallest memory that QuickJS accepts has a larger heap than scripts may use. This sets the
+ * script's share aside, occupies the rest, and frees the share again.
+ */
+const BALLAST = `
+  const ballast = []
+  let share = new ArrayBuffer(${SCRIPT_MEMORY_BYTES})
+  for (let bytes = 1 << 20; bytes >= 1 << 14; bytes /= 2) {
+    try { for (;;) ballast.push(new ArrayBuffer(bytes)) } catch {}
+  }
+  share = null`
+
+const OUT_OF_MEMORY = `The script needed more than its ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB of memory. Keep fewer or smaller arrays, strings and objects.`
 
 /** No Date: time is in the view. The interpreter needs Eval to load a script at all. */
 const INTRINSICS = {
@@ -76,18 +98,31 @@ interface Meter {
   used: number
 }
 
-function runOnce(module: QuickJSWASMModule, source: string, view: ScriptView): SandboxRun {
+function runOnce(module: QuickJSWASMModule, memory: BoundedMemory, source: string, view: ScriptView): SandboxRun {
   const runtime = module.newRuntime()
   const meter: Meter = { used: 0 }
+  const fuelMilli = (): number => Math.min(1000, Math.floor((1000 * meter.used) / FUEL))
+  // This only bounds one allocation, but unlike an exhausted memory it reports the script's line.
   runtime.setMemoryLimit(SCRIPT_MEMORY_BYTES)
   runtime.setMaxStackSize(STACK_BYTES)
-  runtime.setInterruptHandler(() => ++meter.used > FUEL)
+  runtime.setInterruptHandler(() => ++meter.used > FUEL || memory.isExhausted())
   const context = runtime.newContext({ intrinsics: INTRINSICS })
-  const result = callIn(context, meter, source, view)
-  const memoryBytes = result.ok || result.code !== 'out-of-memory' ? heapOf(runtime, context) : SCRIPT_MEMORY_BYTES
-  context.dispose()
-  runtime.dispose()
-  return { result, fuelMilli: Math.min(1000, Math.floor((1000 * meter.used) / FUEL)), memoryBytes }
+  try {
+    const result = callIn(context, meter, source, view)
+    const isFull = memory.isExhausted() || (!result.ok && result.code === 'out-of-memory')
+    const memoryBytes = isFull ? SCRIPT_MEMORY_BYTES : heapOf(runtime, context)
+    if (!memory.isExhausted()) {
+      context.dispose()
+      runtime.dispose()
+      return { result, fuelMilli: fuelMilli(), memoryBytes }
+    }
+  } catch (error) {
+    if (!memory.isExhausted()) throw error
+  }
+  // After a failed allocation QuickJS may leak objects, and disposing its runtime then aborts.
+  // Restoring the memory discards the runtime without running any of its code.
+  memory.restore()
+  return { result: { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line: null }, fuelMilli: fuelMilli(), memoryBytes: SCRIPT_MEMORY_BYTES }
 }
 
 function heapOf(runtime: QuickJSRuntime, context: QuickJSContext): number {
@@ -109,6 +144,9 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
     const tools = own(context.unwrapResult(context.evalCode(PRELUDE, 'prelude.js')))
     const seed = context.callFunction(own(context.getProp(tools, 'seed')), context.undefined, own(context.newString(view.head.hash)))
     own(context.unwrapResult(seed))
+    // The library does not check its own allocations, so these precede any code of the script.
+    const viewText = own(context.newString(JSON.stringify(view)))
+    const call = own(context.getProp(tools, 'call'))
     const loaded = context.evalCode(source, 'script.js', { type: 'global', strict: true })
     if (loaded.error) return failureOf(context, meter, own(loaded.error), 'syntax')
     own(loaded.value)
@@ -119,7 +157,7 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
     }
     const decide = own(found.value)
     if (context.typeof(decide) !== 'function') return { ok: false, code: 'no-decide', message: '“decide” is no function.', line: null }
-    const called = context.callFunction(own(context.getProp(tools, 'call')), context.undefined, decide, own(context.newString(JSON.stringify(view))))
+    const called = context.callFunction(call, context.undefined, decide, viewText)
     if (called.error) return failureOf(context, meter, own(called.error), 'threw')
     const answer = own(called.value)
     if (context.typeof(answer) !== 'string')
@@ -140,8 +178,7 @@ function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, 
   const name = textOf(context, error, 'name')
   const message = textOf(context, error, 'message')
   const line = lineIn(textOf(context, error, 'stack'))
-  if (name === 'InternalError' && message === 'out of memory')
-    return { ok: false, code: 'out-of-memory', message: `It used up its memory of ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB.`, line }
+  if (name === 'InternalError' && message === 'out of memory') return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
   if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'It used up its fuel: too many steps for one decision.', line }
   const code: ScriptFailure = otherwise === 'syntax' && name !== 'SyntaxError' ? 'threw' : otherwise
   return { ok: false, code, message: `${name === '' ? 'It threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }

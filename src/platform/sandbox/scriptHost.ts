@@ -8,8 +8,14 @@ import type { ScriptRunner } from '../../node/ports'
 import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxNote } from './serve'
 
-/** One decision of a script, from the question to the answer: six times what the fuel lasts for on the machine it was measured on, and still no pause that a person notices. */
-const WALL_MS = 350
+/** Time limit of one script call on a fast device: six times as long as a plain loop takes to use up its fuel on a laptop. */
+const MIN_WALL_MS = 350
+/** Time limit of one script call on the slowest device: it bounds the processor time that a hostile script can waste per block. */
+const MAX_WALL_MS = 3000
+/** Time limit of one script call, in multiples of the interpreter's warm-up on this device: the warm-up is a typical script on a cold interpreter. */
+const WALL_PER_WARM_UP = 10
+/** Consecutive timers that make up the time limit: a stall of this thread or a suspended device then costs a script only one of them. */
+const WALL_SLICES = 5
 /** Loading the interpreter, ms: half a megabyte on a slow line. */
 const LOAD_MS = 20_000
 
@@ -24,8 +30,9 @@ export interface SandboxWorker {
 
 interface Open {
   worker: SandboxWorker
-  /** Resolves to null when it is ready, else to why it will never be. */
-  ready: Promise<string | null>
+  /** Resolves to the time limit of its calls. Stays pending if the worker fails to load. */
+  ready: Promise<number>
+  cancelLoadTimer: () => void
 }
 
 export class ScriptHost implements ScriptRunner {
@@ -36,11 +43,11 @@ export class ScriptHost implements ScriptRunner {
   /** What to do with the answer to the job that is posted. */
   #answer: ((id: number, run: SandboxRun) => void) | null = null
 
-  /** @param wallMs WALL_MS unless a test has a reason */
+  /** @param minWallMs the time limit on a fast device */
   constructor(
     readonly spawn: () => SandboxWorker,
     readonly clock: Clock,
-    readonly wallMs = WALL_MS
+    readonly minWallMs = MIN_WALL_MS
   ) {}
 
   /** One call at a time: a second one while the first is under way is refused. */
@@ -51,18 +58,23 @@ export class ScriptHost implements ScriptRunner {
         this.#settle = null
         resolve(run)
       }
-      void this.#begin({ id: this.#nextId++, source, view })
+      this.#begin({ id: this.#nextId++, source, view }).catch((error: unknown) => this.#failToLoad(error instanceof Error ? error.message : String(error)))
     })
   }
 
   async #begin(job: SandboxJob): Promise<void> {
     const open = (this.#open ??= this.#start())
-    const problem = await open.ready
+    const limitMs = await open.ready
     // Stopped while it was loading: the call has been settled.
     if (this.#settle === null || open !== this.#open) return
-    if (problem !== null) return this.#end('unavailable', problem, 0)
     const startedAt = this.clock.now()
-    const cancel = this.clock.after(this.wallMs, () => this.#end('killed', `It was ended: no decision within ${this.wallMs} ms.`, this.clock.now() - startedAt))
+    const message = `The script was stopped: it made no decision within ${limitMs} ms. Look for an endless loop, or do less work per call.`
+    let cancel: () => void
+    const wait = (slices: number): void => {
+      if (slices === 0) this.#end('killed', message, this.clock.now() - startedAt)
+      else cancel = this.clock.after(limitMs / WALL_SLICES, () => wait(slices - 1))
+    }
+    wait(WALL_SLICES)
     const settle = this.#settle
     this.#settle = run => {
       cancel()
@@ -76,23 +88,32 @@ export class ScriptHost implements ScriptRunner {
 
   #start(): Open {
     const worker = this.spawn()
-    const ready = new Promise<string | null>(resolve => {
-      const cancel = this.clock.after(LOAD_MS, () => resolve('The sandbox could not be loaded in time.'))
+    const cancelLoadTimer = this.clock.after(LOAD_MS, () => this.#failToLoad(`it was not ready within ${LOAD_MS / 1000} s`))
+    let isReady = false
+    const fail = (message: string): void => {
+      if (this.#open?.worker !== worker) return
+      if (isReady) this.#end('killed', `The script crashed the interpreter (${message}). Look for very deep recursion or nesting.`, 0)
+      else this.#failToLoad(message)
+    }
+    const ready = new Promise<number>(resolve => {
       worker.onNote(note => {
         if (note.type === 'done') return this.#answer?.(note.id, note.run)
-        cancel()
-        resolve(null)
-      })
-      worker.onError(message => {
-        cancel()
-        resolve(`The sandbox could not be loaded: ${message}`)
-        this.#end('unavailable', `The sandbox broke down: ${message}`, 0)
+        if (note.type === 'failed') return fail(note.message)
+        isReady = true
+        cancelLoadTimer()
+        resolve(Math.max(this.minWallMs, Math.min(MAX_WALL_MS, Math.round(WALL_PER_WARM_UP * note.warmUpMs))))
       })
     })
-    return { worker, ready }
+    worker.onError(fail)
+    return { worker, ready, cancelLoadTimer }
+  }
+
+  #failToLoad(reason: string): void {
+    this.#end('unavailable', `The sandbox could not be loaded: ${reason}.`, 0)
   }
 
   #end(code: ScriptFailure, message: string, wallMs: number): void {
+    this.#open?.cancelLoadTimer()
     this.#open?.worker.terminate()
     this.#open = null
     this.#settle?.(failed(code, message, wallMs))

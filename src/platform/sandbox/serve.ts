@@ -1,7 +1,9 @@
-/** The worker's side: opens the interpreter, says that it is ready, and answers one job after another. */
+/** The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order. */
 import type { ScriptView } from '../../agent/script/view'
+import { systemClock } from '../systemClock'
 import { openSandbox } from './quickjs'
-import type { Sandbox, SandboxRun } from './quickjs'
+import type { SandboxRun } from './quickjs'
+import { warmUp } from './warmUp'
 
 export interface SandboxJob {
   id: number
@@ -9,22 +11,26 @@ export interface SandboxJob {
   view: ScriptView
 }
 
-/** `ready` comes first, and once. */
-export type SandboxNote = { type: 'ready' } | { type: 'done'; id: number; run: SandboxRun }
+/** `ready` comes first, and once. After `failed` the worker is unusable and must be terminated. */
+export type SandboxNote = { type: 'ready'; warmUpMs: number } | { type: 'done'; id: number; run: SandboxRun } | { type: 'failed'; message: string }
 
-/** @returns what to do with a job */
-export async function serveSandbox(post: (note: SandboxNote) => void): Promise<(job: SandboxJob) => Promise<void>> {
-  let sandbox: Sandbox | null = await openSandbox()
-  post({ type: 'ready' })
-  return async ({ id, source, view }) => {
-    sandbox ??= await openSandbox()
-    try {
-      post({ type: 'done', id, run: sandbox.run(source, view) })
-    } catch (error) {
-      // The interpreter's own host code gave up, as it does when there is no memory left to say so: its heap cannot be trusted any more.
-      sandbox = null
-      const message = `The sandbox broke down: ${error instanceof Error ? error.message : String(error)}`
-      post({ type: 'done', id, run: { result: { ok: false, code: 'out-of-memory', message, line: null }, fuelMilli: 1000, memoryBytes: 0 } })
+/** @returns the handler for jobs. Never rejects. */
+export async function serveSandbox(post: (note: SandboxNote) => void): Promise<(job: SandboxJob) => void> {
+  const fail = (error: unknown): void => post({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
+  try {
+    const sandbox = await openSandbox()
+    const startedAt = systemClock.now()
+    warmUp(sandbox)
+    post({ type: 'ready', warmUpMs: systemClock.now() - startedAt })
+    return ({ id, source, view }) => {
+      try {
+        post({ type: 'done', id, run: sandbox.run(source, view) })
+      } catch (error) {
+        fail(error)
+      }
     }
+  } catch (error) {
+    fail(error)
+    return () => fail(error)
   }
 }

@@ -1,0 +1,65 @@
+/**
+ * The WebAssembly memory of one QuickJS instance. QuickJS's own limit only rejects a single large
+ * allocation, because its WebAssembly build cannot measure the blocks it has allocated. A memory
+ * that cannot grow is what bounds their sum.
+ */
+
+/** Size of a WebAssembly page: fixed by the specification. */
+const PAGE_BYTES = 64 * 1024
+/** Memory of the script interpreter, including its stack and the script's heap: the least that the QuickJS build accepts. */
+export const INTERPRETER_BYTES = 16 * 1024 * 1024
+
+interface WasmMemory {
+  readonly buffer: ArrayBuffer
+  grow(pages: number): number
+}
+
+/** Declared here because Node's type library does not include WebAssembly. */
+declare const WebAssembly: { Memory: new (limits: { initial: number; maximum: number }) => WasmMemory }
+
+export interface BoundedMemory {
+  readonly wasmMemory: WasmMemory
+  /** True if an allocation has failed since the last `save` or `restore`. */
+  isExhausted(): boolean
+  /** Records the current contents. Call it while no WebAssembly code is running. */
+  save(): void
+  /** Returns to the saved contents, which discards everything allocated since. */
+  restore(): void
+}
+
+export function createBoundedMemory(): BoundedMemory {
+  let exhausted = false
+  // The allocator asks to grow exactly when a request does not fit. Watching for that is more
+  // reliable than QuickJS's error, which a script can catch and which itself needs memory.
+  class WatchedMemory extends WebAssembly.Memory {
+    override grow(pages: number): number {
+      exhausted = true
+      return super.grow(pages)
+    }
+  }
+  const pageCount = INTERPRETER_BYTES / PAGE_BYTES
+  const wasmMemory = new WatchedMemory({ initial: pageCount, maximum: pageCount })
+  const words = new Int32Array(wasmMemory.buffer)
+  const pageWords = PAGE_BYTES / words.BYTES_PER_ELEMENT
+  /** Only the few pages that are not all zero, by their offset in `words`. */
+  const saved = new Map<number, Int32Array>()
+  return {
+    wasmMemory,
+    isExhausted: () => exhausted,
+    save() {
+      saved.clear()
+      for (let offset = 0; offset < words.length; offset += pageWords) {
+        const end = offset + pageWords
+        let at = offset
+        while (at < end && words[at] === 0) at++
+        if (at < end) saved.set(offset, words.slice(offset, end))
+      }
+      exhausted = false
+    },
+    restore() {
+      words.fill(0)
+      for (const [offset, page] of saved) words.set(page, offset)
+      exhausted = false
+    }
+  }
+}

@@ -1,0 +1,90 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { systemClock } from '../systemClock'
+import { ScriptHost } from './scriptHost'
+
+const DECISION = { result: { ok: true, json: '{}' }, fuelMilli: 1, memoryBytes: 1 }
+
+/** A host whose workers the test controls. */
+function hostWith(clock = systemClock) {
+  const workers = []
+  const host = new ScriptHost(() => {
+    const worker = { post: vi.fn(), terminate: vi.fn(), onNote: handler => (worker.note = handler), onError: handler => (worker.error = handler) }
+    workers.push(worker)
+    return worker
+  }, clock)
+  return { host, workers }
+}
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+describe('the time limit of a script', () => {
+  it.each([
+    ['a laptop', 20, 350],
+    ['a slow phone', 200, 2000],
+    ['a device that stalled during the warm-up', 9000, 3000]
+  ])('follows the warm-up on %s', async (_device, warmUpMs, limitMs) => {
+    const { host, workers } = hostWith()
+    const run = host.run('', {})
+    await vi.advanceTimersByTimeAsync(warmUpMs)
+    workers[0].note({ type: 'ready', warmUpMs })
+    await vi.advanceTimersByTimeAsync(limitMs - 1)
+    expect(workers[0].terminate).not.toHaveBeenCalled()
+    await vi.advanceTimersByTimeAsync(1)
+    expect(workers[0].terminate).toHaveBeenCalled()
+    expect((await run).result).toMatchObject({ code: 'killed', message: expect.stringContaining(`${limitMs} ms`) })
+  })
+
+  it('accepts an answer that arrives just after the device resumes', async () => {
+    let now = 0
+    const timers = new Set()
+    const after = (_ms, fire) => (timers.add(fire), () => timers.delete(fire))
+    const { host, workers } = hostWith({ now: () => now, after })
+    const run = host.run('', {})
+    workers[0].note({ type: 'ready', warmUpMs: 20 })
+    await vi.advanceTimersByTimeAsync(0)
+    now += 60_000
+    expect(timers.size).toBe(1)
+    for (const overdue of Array.from(timers)) overdue()
+    workers[0].note({ type: 'done', id: 1, run: DECISION })
+    expect((await run).result.ok).toBe(true)
+  })
+})
+
+describe('a sandbox that fails', () => {
+  it('reports why the interpreter did not load, and tries again on the next call', async () => {
+    const { host, workers } = hostWith()
+    const first = host.run('', {})
+    workers[0].note({ type: 'failed', message: 'Out of memory' })
+    expect((await first).result).toMatchObject({ code: 'unavailable', message: 'The sandbox could not be loaded: Out of memory.' })
+    const second = host.run('', {})
+    workers[0].error('a late error of the first worker')
+    workers[1].note({ type: 'ready', warmUpMs: 20 })
+    await vi.advanceTimersByTimeAsync(0)
+    workers[1].note({ type: 'done', id: 2, run: DECISION })
+    expect((await second).result.ok).toBe(true)
+  })
+
+  it('gives up on a worker that never becomes ready', async () => {
+    const run = hostWith().host.run('', {})
+    await vi.runAllTimersAsync()
+    expect((await run).result).toMatchObject({ code: 'unavailable', message: expect.stringContaining('not ready within') })
+  })
+
+  it('reports a browser that refuses to start the worker', async () => {
+    const host = new ScriptHost(() => {
+      throw new Error('Worker is not defined')
+    }, systemClock)
+    expect((await host.run('', {})).result).toMatchObject({ code: 'unavailable', message: expect.stringContaining('Worker is not defined') })
+  })
+
+  it('replaces a worker whose interpreter crashed', async () => {
+    const { host, workers } = hostWith()
+    const run = host.run('', {})
+    workers[0].note({ type: 'ready', warmUpMs: 20 })
+    await vi.advanceTimersByTimeAsync(0)
+    workers[0].note({ type: 'failed', message: 'Maximum call stack size exceeded' })
+    expect((await run).result).toMatchObject({ code: 'killed', message: expect.stringContaining('crashed the interpreter') })
+    expect(workers[0].terminate).toHaveBeenCalled()
+  })
+})
