@@ -15,8 +15,8 @@ import type { ChainRules } from '../src/core/chain/execute'
 import { encode } from '../src/core/codec'
 import { makeCertificate } from '../src/core/consensus/certificates'
 import { isLastOfEpoch, MEMBERSHIP_STAKE, STAKE_AGE } from '../src/core/consensus/validatorSet'
-import { createSigner } from '../src/core/crypto/ed25519'
 import type { Signer } from '../src/core/crypto/ed25519'
+import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
 import { taggedHash } from '../src/core/crypto/hash'
 import { createGenesis, playgroundConfig } from '../src/core/genesis'
 import { assert } from '../src/core/result'
@@ -156,7 +156,7 @@ class Maker {
   constructor(options: ChainOptions) {
     const { agents, validators, changes, replaced, blocks, livingMs } = options
     this.#options = options
-    this.#signers = Array.from({ length: agents }, (_, i) => createSigner(secretAt(i), nodeFastSign))
+    this.#signers = Array.from({ length: agents }, (_, i) => createInsecureSigner(secretAt(i), nodeFastSign))
     this.#byKey = new Map(this.#signers.map(signer => [toHex(signer.publicKey), signer]))
     assert(validators + changes * replaced <= agents, 'there are enough agents to take over')
     const founders = this.#signers.slice(0, validators).map(({ publicKey }, i) => ({ publicKey, name: `Founder ${i}`, deposit: DEPOSIT }))
@@ -174,7 +174,7 @@ class Maker {
     assert(!isLastOfEpoch(blocks, epochLength), 'the newest block is not the last one of an epoch')
     this.#decisions = Array.from({ length: changes }, (_, i) => Math.ceil((blocks * (i + 1)) / (changes + 1) / epochLength) * epochLength)
     const executions = { get: (hash: string) => this.#built.get(hash), set: () => undefined, made: () => undefined }
-    const signer = createSigner(secretAt(SERVER), nodeFastSign)
+    const signer = createInsecureSigner(secretAt(SERVER), nodeFastSign)
     const opened = NodeCore.open({ genesis, signer, name: null, role: 'archive', rules: { executions } }, null, TEST_TIME)
     assert(opened.ok, 'a node opens without a disk')
     this.#core = opened.value
