@@ -91,10 +91,8 @@ describe('with a substitute for WebAssembly', () => {
     const { Module, Instance } = WebAssembly
     let calls = 0
     const counted = value => (typeof value === 'function' ? (...given) => (calls++, value(...given)) : value)
-    class CountingInstance {
-      constructor(module) {
-        this.exports = Object.fromEntries(Object.entries(new Instance(module).exports).map(([name, value]) => [name, counted(value)]))
-      }
+    function CountingInstance(module) {
+      return { exports: Object.fromEntries(Object.entries(new Instance(module).exports).map(([name, value]) => [name, counted(value)])) }
     }
     const loaded = await loadWith({ Module, Instance: CountingInstance })
     calls = 0
