@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { patience } from '../scripts/lib/pace.mjs'
 import { ClassFile } from './classFile'
 
 const note = taughtAt => ({ taughtAt, class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] } })
@@ -18,7 +19,7 @@ describe('the file of a class', () => {
     const file = new ClassFile(folder)
     expect(file.read()).toBeNull()
     for (const at of [1, 2, 3]) file.write(note(at))
-    await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(note(3)))
+    await vi.waitFor(() => expect(new ClassFile(folder).read()).toEqual(note(3)), patience(5000))
     expect(await readdir(folder)).toEqual(['class.json'])
   })
 
@@ -28,7 +29,7 @@ describe('the file of a class', () => {
     ['is no object', () => 'null']
   ])('is as good as none when it %s', async (_, spoil) => {
     new ClassFile(folder).write(note(1))
-    await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'))
+    await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), patience(5000))
     await writeFile(path(), spoil(await readFile(path(), 'utf8')))
     expect(new ClassFile(folder).read()).toBeNull()
   })

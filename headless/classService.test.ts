@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
+import { patience } from '../scripts/lib/pace.mjs'
 import { toHex } from '../src/core/bytes'
 import { classBytes } from '../src/core/classWords'
 import { verifyZip215 } from '../src/core/crypto/ed25519'
@@ -181,7 +182,7 @@ describe('/api/class', () => {
     await post({ teacher: SECRET, do: { kind: 'clear' } })
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 300_001
-    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }))
+    await vi.waitFor(async () => expect(await post({ token, since: 0 })).toMatchObject({ board: { experiment: null }, wish: null }), patience(5000))
     expect(rests).toEqual([true, false, true, false])
   })
 

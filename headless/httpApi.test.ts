@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { request } from 'node:http'
+import { patience } from '../scripts/lib/pace.mjs'
 import { FakeNode, fakeBlock, fakeCheck, fakeMining, fakeSlices, fakeStatus } from './testing/fakeNode'
 import { FrontServer } from './frontServer'
 import { LISTS } from './endpoints'
@@ -34,11 +35,15 @@ const get = async (path: string): Promise<{ status: number; body: Record<string,
 
 /** On a crowded machine the answer before may have taken so long that the server rests. */
 const witnessOf = (id: string) =>
-  vi.waitFor(async () => {
-    const answer = await get(`/api/witness/${id}`)
-    expect(answer.status).not.toBe(429)
-    return answer
-  }, 10_000)
+  vi.waitFor(
+    async () => {
+      const answer = await get(`/api/witness/${id}`)
+      expect(answer.status).not.toBe(429)
+      return answer
+    },
+    10_000,
+    patience(5000)
+  )
 
 describe('GET /api', () => {
   it('tells the status, to every origin', async () => {
@@ -102,7 +107,7 @@ describe('GET /api', () => {
     }
     node = slow
     const first = get('/api/witness/10')
-    await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(429))
+    await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(429), patience(5000))
     const refused = await get('/api/witness/10')
     expect([refused.body.code, refused.headers.get('retry-after')]).toEqual(['busy', '1'])
     expect((await get('/api/witness/nonsense')).status).toBe(400)

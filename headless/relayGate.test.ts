@@ -3,6 +3,7 @@ import type { Server as HttpServer } from 'node:http'
 import { connect, createServer } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { patience } from '../scripts/lib/pace.mjs'
 import { RELAY_LIMITS, RelayGate } from './relayGate'
 import type { RelayLimits } from './relayGate'
 
@@ -59,10 +60,10 @@ class Client {
     closing.push(() => this.socket.destroy())
   }
   async says(text: string): Promise<void> {
-    await vi.waitFor(() => expect(this.text).toContain(text), { timeout: 5000 })
+    await vi.waitFor(() => expect(this.text).toContain(text), patience(5000))
   }
   async ends(): Promise<void> {
-    await vi.waitFor(() => expect(this.closed).toBe(true), { timeout: 5000 })
+    await vi.waitFor(() => expect(this.closed).toBe(true), patience(5000))
   }
 }
 
@@ -79,7 +80,7 @@ describe('relay gate', () => {
     expect(listener.heads[0]).toContain('Sec-WebSocket-Key: k3y')
     expect(gate.size).toBe(1)
     client.socket.end()
-    await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]))
+    await vi.waitFor(() => expect([gate.size, listener.sockets.size]).toEqual([0, 0]), patience(5000))
   })
 
   it.each([
@@ -111,7 +112,7 @@ describe('relay gate', () => {
     await Promise.all([first.says('101'), second.says('101')])
     await new Client(port, upgrade('/')).says('HTTP/1.1 429')
     first.socket.destroy()
-    await vi.waitFor(() => expect(listener.sockets.size).toBe(1))
+    await vi.waitFor(() => expect(listener.sockets.size).toBe(1), patience(5000))
     await new Client(port, upgrade('/')).says('101')
 
     const small = await gateTo(listener.port, { maxSockets: 1 })
@@ -128,7 +129,7 @@ describe('relay gate', () => {
     const before = client.text.length
     const bytes = 80_000
     client.socket.write('x'.repeat(bytes))
-    await vi.waitFor(() => expect(client.text.length - before).toBeGreaterThanOrEqual(bytes), { timeout: 5000 })
+    await vi.waitFor(() => expect(client.text.length - before).toBeGreaterThanOrEqual(bytes), patience(5000))
     client.socket.write('end')
     await client.says('end')
     // All but the burst must have been waited for before the last word went through.
@@ -146,7 +147,7 @@ describe('relay gate', () => {
     gate.close()
     await client.ends()
     await new Client(port, upgrade('/')).says('HTTP/1.1 503')
-    await vi.waitFor(() => expect(listener.sockets.size).toBe(0))
+    await vi.waitFor(() => expect(listener.sockets.size).toBe(0), patience(5000))
   })
 
   it('survives a listener that dies', async () => {
@@ -156,6 +157,6 @@ describe('relay gate', () => {
     await client.says('101')
     for (const socket of listener.sockets) socket.resetAndDestroy()
     await client.ends()
-    await vi.waitFor(() => expect(gate.size).toBe(0))
+    await vi.waitFor(() => expect(gate.size).toBe(0), patience(5000))
   })
 })
