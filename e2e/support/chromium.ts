@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { chromium, type Browser } from 'playwright-core'
-import { findChromium } from '../../scripts/lib/chromium.mjs'
+import { findChromium, hasUsableSandbox } from '../../scripts/lib/chromium.mjs'
 
 /** A browser on a busy two-core machine; more means that it does not start at all. */
 const LAUNCH_TIMEOUT_MS = 60_000
@@ -28,8 +28,11 @@ export const FLAGS = [
   '--disable-sync'
 ]
 
-/** Chromium's sandbox cannot be had by root. */
-export const sandboxFlags = () => (process.getuid?.() === 0 ? ['--no-sandbox'] : [])
+/** Probed by `ordinaryChromium`, once per process. Root never has a sandbox. */
+let sandboxed = process.getuid?.() === 0 ? false : undefined
+
+/** Call `ordinaryChromium` first. Tests load only our own pages, so they can do without a sandbox. */
+export const sandboxFlags = () => (sandboxed === false ? ['--no-sandbox'] : [])
 
 /** A name of this machine in the shared browser: an origin that is no secure context, as a teacher's address on the LAN is none. */
 export const INSECURE_HOST = 'class.test'
@@ -42,6 +45,7 @@ const ORDINARY = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url)
 export async function ordinaryChromium(): Promise<{ executablePath: string; env: Record<string, string> }> {
   const found = await findChromium()
   if (!found) throw new Error('There is no Chromium. "npm test" gets one; or set CHROMIUM_PATH.')
+  sandboxed ??= hasUsableSandbox(found)
   const env = process.env as Record<string, string>
   if (process.getuid?.() !== 0 || !existsSync(SETPRIV)) return { executablePath: found, env }
   return { executablePath: ORDINARY, env: { ...env, ORDINARY_CHROMIUM: found } }
@@ -53,7 +57,7 @@ export async function launchOptions(extraArgs: readonly string[]) {
     ...(await ordinaryChromium()),
     args: [...FLAGS, ...sandboxFlags(), ...extraArgs],
     headless: true,
-    chromiumSandbox: process.getuid?.() !== 0,
+    chromiumSandbox: sandboxed === true,
     timeout: LAUNCH_TIMEOUT_MS
   }
 }

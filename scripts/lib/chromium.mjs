@@ -1,8 +1,9 @@
 // @ts-check
 /** Where a Chromium is, and how to get one. Shared by `npm test` and the end-to-end specs; needs no package to be loaded. */
 import { spawnSync } from 'node:child_process'
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
+import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 
 /** Names under which distributions install it, best first. */
@@ -43,6 +44,23 @@ export async function findChromium() {
   const { chromium } = await import('playwright-core')
   const own = chromium.executablePath()
   return own && existsSync(own) ? own : null
+}
+
+/** A Chromium without a usable sandbox aborts at once; this only ends a probe that hangs. */
+const PROBE_TIMEOUT_MS = 30_000
+
+/**
+ * Starts Chromium on an empty page to see whether it refuses to run with its sandbox. It does so as
+ * root, in most containers, and on Ubuntu 24.04, which restricts user namespaces.
+ * @param {string} executable
+ * @returns {boolean} false only for a sandbox error, so that other faults surface at the real launch
+ */
+export function hasUsableSandbox(executable) {
+  const profile = mkdtempSync(join(tmpdir(), 'quorumble-probe-'))
+  const args = ['--headless', '--disable-gpu', '--no-first-run', '--disable-background-networking', `--user-data-dir=${profile}`, '--dump-dom', 'about:blank']
+  const { status, stderr } = spawnSync(executable, args, { encoding: 'utf8', timeout: PROBE_TIMEOUT_MS, killSignal: 'SIGKILL' })
+  rmSync(profile, { recursive: true, force: true, maxRetries: 5 })
+  return status === 0 || !/No usable sandbox|SUID sandbox|without --no-sandbox|Failed to move to new namespace/.test(stderr)
 }
 
 /** @param {string} command @param {string[]} args @returns {boolean} whether it succeeded */
