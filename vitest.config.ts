@@ -21,6 +21,8 @@ export default defineConfig({
     // CI has two cores; a third process would only make timings worse.
     maxWorkers: 2,
     hookTimeout: patience(TEST_TIMEOUT_MS),
+    setupFiles: ['scripts/lib/fixedSeed.mjs'],
+    tags: [{ name: 'slow', description: 'Left out of `npm test`; runs in `npm run test:all`.' }],
     retry: 0,
     allowOnly: false,
     passWithNoTests: false,

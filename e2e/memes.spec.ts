@@ -354,7 +354,6 @@ function bomb(side: number): Buffer {
 }
 
 describe('hostile memes (F-37)', () => {
-  const payloads = PAYLOADS
   const untouched = async (page: Page) => {
     const watched = await page.evaluate(() => {
       const { pwned, violations } = globalThis as unknown as Watched
@@ -374,7 +373,7 @@ describe('hostile memes (F-37)', () => {
           await new Promise(resolve => requestAnimationFrame(resolve))
         }
       },
-      payloads.map(payload => payload.slice(0, most))
+      PAYLOADS.map(payload => payload.slice(0, most))
     )
 
   it('payloads in every text field run nothing and fetch nothing, neither where they are typed nor where they are seen', () =>
@@ -398,7 +397,7 @@ describe('hostile memes (F-37)', () => {
       await untouched(maker)
       await showScreen(viewer, '#/memes/gallery')
       let published = 0
-      for (const [i, payload] of payloads.entries()) {
+      for (const [i, payload] of PAYLOADS.entries()) {
         const layer = { kind: 'text', x: 500, y: 500, size: 60, turn: 0, colour: 0, style: 'bold', text: `${i} ${payload}`.slice(0, 160) }
         const content = i % 2 === 0 ? { format: 'picture', picture: { template: 0, ground: 1, layers: [layer] } } : { format: 'text', text: `${i} ${payload}` }
         const draft = { content, caption: payload.slice(0, 280), tags: [payload.slice(0, 24)], references: [], targets: [] }
@@ -408,7 +407,7 @@ describe('hostile memes (F-37)', () => {
         if (i % 20 === 19) await drained(maker)
       }
       await drained(maker)
-      expect(published).toBeGreaterThanOrEqual(0.8 * payloads.length)
+      expect(published).toBeGreaterThanOrEqual(0.8 * PAYLOADS.length)
       await viewer.bringToFront()
       await viewer.locator('[data-meme]').first().waitFor()
       await waitFor(

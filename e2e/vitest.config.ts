@@ -13,6 +13,7 @@ export default defineConfig({
   root: fileURLToPath(new URL('..', import.meta.url)),
   test: {
     include: ['e2e/**/*.spec.ts'],
+    tags: [{ name: 'quick', description: 'Also runs in `npm test`; other specs run only in `npm run test:all`.' }],
     environment: 'node',
     globalSetup: ['e2e/support/setup.ts'],
     pool: 'forks',

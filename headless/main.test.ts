@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { patience } from '../scripts/lib/pace.mjs'
 import { toHex } from '../src/core/bytes'
 import { signerAt } from '../src/core/testing/network'
 import { freePort } from '../src/platform/headless/freePort'
@@ -45,7 +46,7 @@ describe('npm start with a mistake', () => {
     expect([code, out]).toEqual([1, ''])
   })
 
-  it('tells a taken PORT in one sentence and ends with 1', async () => {
+  it('tells a taken PORT in one sentence and ends with 1', { tags: 'slow' }, async () => {
     const other = createServer()
     await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve))
     const { code, err } = await runMain({ PORT: String((other.address() as AddressInfo).port) })
@@ -66,7 +67,7 @@ describe('npm start with a mistake', () => {
 })
 
 describe('npm start with guests', () => {
-  it('invites them into a network whose authority it is, which no screen could do', { timeout: 60_000 }, async () => {
+  it('invites them into a network whose authority it is, which no screen could do', { tags: 'slow', timeout: patience(60_000) }, async () => {
     const port = await freePort()
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-guests-'))
     const ada = toHex(signerAt(1).publicKey)

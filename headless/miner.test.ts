@@ -62,60 +62,65 @@ it('S059: tells its numbers to whoever wants them', () => {
   expect(numbersOf({ enablePerformanceMonitoring: false }, view, 2)).toBeNull()
 })
 
-it('S002, S003, S004, S005, S006, S019, S020, S021, S022, S023, S024, S025, S026, S027, S038, S054, S055, S056, S057, S058, S060, S084, S085, S086, S087, S094, S095: finds its room and its plots, makes blocks, goes on when one of its servers ends, and stops as often as it is told to', async () => {
-  const first = await serve('first', '--family', 'spacetime,maturity=3', '--block-interval', '500')
-  const second = await serve('second', '--join', `http://${first.address}`)
-  const { networkId } = await findSharedRoom([`http://${second.address}`, 'http://127.0.0.1:1'])
-  const file = join(folder, 'miner.json')
-  const settings = {
-    PlotDirectory: 'plots',
-    PlotMetadataPath: 'plots.json',
-    NodeAddress: `${second.address}, ${first.address}`,
-    NodePort: 8080,
-    PrivateKeyPath: 'miner.key',
-    NetworkId: networkId.slice(0, 8)
-  }
-  await writeFile(file, JSON.stringify(settings))
-  const miner = await mine({ file, plotBytes: 1 << 20, scan: 'adaptive' })
-  ending.push(() => miner.stop())
-  const space = async () => (await miner.node.space(null)).value
-  await until(space, ({ plots, answers }) => plots[0]?.registeredAt !== null && plots[0]?.state === 'whole' && answers > 0)
-  await second.server.stop()
-  const { answers } = await space()
-  const { finalHeight } = miner.node.status()
-  await until(space, view => view.answers >= Number(answers) + 4)
-  await until(
-    () => miner.node.status(),
-    status => status.finalHeight > finalHeight + 3
-  )
-  await until(
-    () => miner.node.mining(),
-    ({ blocks_produced }) => blocks_produced > 0
-  )
-  await until(
-    () => readFile(join(folder, 'plots.json'), 'utf8').catch(() => ''),
-    text => text.includes('"whole"')
-  )
-  await until(
-    () => miner.node.mining(),
-    ({ recent_claims }) => recent_claims.some(([, { status }]) => status === 'accepted')
-  )
-  await expect(mine({ file, plotBytes: null, scan: 'whole' }), 'one at a time').rejects.toThrow()
-  await writeFile(file, JSON.stringify({ ...settings, MaxConcurrentProofs: 2, EnablePerformanceMonitoring: false }))
-  await until(space, ({ threads }) => threads === 2)
-  await Promise.all([miner.stop(), miner.stop()])
-  await miner.stop()
-  for (const words of ['mines in room', 'Settings have been read again'])
-    expect(
-      said.some(text => text.includes(words)),
-      words
-    ).toBe(true)
-  const log = miner.node.log.lines().flatMap(({ scope, text }) => (scope === 'mining' ? [text] : []))
-  expect(log).toContain('Registers its plot of 32768 leaves.')
-  expect(log.length).toBeGreaterThan(3)
-  // The same plot and the same key the next time, with the server that is left.
-  const again = await mine({ file, plotBytes: null, scan: 'whole' })
-  ending.push(() => again.stop())
-  expect((await again.node.space(null)).value.plots).toMatchObject([{ state: 'whole', leaves: 1 << 15 }])
-  expect(again.node.status().publicKey).toBe(miner.node.status().publicKey)
-}, 120_000)
+it(
+  'S002, S003, S004, S005, S006, S019, S020, S021, S022, S023, S024, S025, S026, S027, S038, S054, S055, S056, S057, S058, S060, S084, S085, S086, S087, S094, S095: finds its room and its plots, makes blocks, goes on when one of its servers ends, and stops as often as it is told to',
+  { tags: 'slow' },
+  async () => {
+    const first = await serve('first', '--family', 'spacetime,maturity=3', '--block-interval', '500')
+    const second = await serve('second', '--join', `http://${first.address}`)
+    const { networkId } = await findSharedRoom([`http://${second.address}`, 'http://127.0.0.1:1'])
+    const file = join(folder, 'miner.json')
+    const settings = {
+      PlotDirectory: 'plots',
+      PlotMetadataPath: 'plots.json',
+      NodeAddress: `${second.address}, ${first.address}`,
+      NodePort: 8080,
+      PrivateKeyPath: 'miner.key',
+      NetworkId: networkId.slice(0, 8)
+    }
+    await writeFile(file, JSON.stringify(settings))
+    const miner = await mine({ file, plotBytes: 1 << 20, scan: 'adaptive' })
+    ending.push(() => miner.stop())
+    const space = async () => (await miner.node.space(null)).value
+    await until(space, ({ plots, answers }) => plots[0]?.registeredAt !== null && plots[0]?.state === 'whole' && answers > 0)
+    await second.server.stop()
+    const { answers } = await space()
+    const { finalHeight } = miner.node.status()
+    await until(space, view => view.answers >= Number(answers) + 4)
+    await until(
+      () => miner.node.status(),
+      status => status.finalHeight > finalHeight + 3
+    )
+    await until(
+      () => miner.node.mining(),
+      ({ blocks_produced }) => blocks_produced > 0
+    )
+    await until(
+      () => readFile(join(folder, 'plots.json'), 'utf8').catch(() => ''),
+      text => text.includes('"whole"')
+    )
+    await until(
+      () => miner.node.mining(),
+      ({ recent_claims }) => recent_claims.some(([, { status }]) => status === 'accepted')
+    )
+    await expect(mine({ file, plotBytes: null, scan: 'whole' }), 'one at a time').rejects.toThrow()
+    await writeFile(file, JSON.stringify({ ...settings, MaxConcurrentProofs: 2, EnablePerformanceMonitoring: false }))
+    await until(space, ({ threads }) => threads === 2)
+    await Promise.all([miner.stop(), miner.stop()])
+    await miner.stop()
+    for (const words of ['mines in room', 'Settings have been read again'])
+      expect(
+        said.some(text => text.includes(words)),
+        words
+      ).toBe(true)
+    const log = miner.node.log.lines().flatMap(({ scope, text }) => (scope === 'mining' ? [text] : []))
+    expect(log).toContain('Registers its plot of 32768 leaves.')
+    expect(log.length).toBeGreaterThan(3)
+    // The same plot and the same key the next time, with the server that is left.
+    const again = await mine({ file, plotBytes: null, scan: 'whole' })
+    ending.push(() => again.stop())
+    expect((await again.node.space(null)).value.plots).toMatchObject([{ state: 'whole', leaves: 1 << 15 }])
+    expect(again.node.status().publicKey).toBe(miner.node.status().publicKey)
+  },
+  120_000
+)

@@ -28,7 +28,7 @@ async function start(passphrase: string | null, openKey = false, misread: string
 }
 
 describe('T085: the key of a server', () => {
-  it('goes under the passphrase at the first start that has one, stays the same key, and is in the open again when asked for', async () => {
+  it('goes under the passphrase at the first start that has one, stays the same key, and is in the open again when asked for', { tags: 'slow' }, async () => {
     const key = await start(null)
     expect(await start('correct horse')).toBe(key)
     await expect(start(null)).rejects.toThrow(/Lighthouse is under a passphrase.*QUORUMBLE_PASSPHRASE/)
@@ -46,7 +46,7 @@ describe('T085: the key of a server', () => {
     }
   })
 
-  it('opens with a file however it was saved, also a key that an earlier release has put under what it made of that file', async () => {
+  it('opens with a file however it was saved, also a key that an earlier release has put under what it made of that file', { tags: 'slow' }, async () => {
     const file = join(root, 'secret')
     const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })!
     for (const saved of ['\ufeffGrüße an alle\n', Buffer.from('\ufeffGrüße an alle\r\n', 'utf16le')]) {

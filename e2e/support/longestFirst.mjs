@@ -4,7 +4,7 @@ import { basename } from 'node:path'
 import { BaseSequencer } from 'vitest/node'
 
 /** Short files that take long. Of all others the longer file takes longer, which is what Vitest goes by. */
-const LONGEST = ['installed.spec.ts', 'leaving.spec.ts']
+const LONGEST = ['mainJob.spec.ts', 'room.spec.ts', 'installed.spec.ts', 'leaving.spec.ts']
 
 export class LongestFirst extends BaseSequencer {
   /** @override @param {import('vitest/node').TestSpecification[]} files */

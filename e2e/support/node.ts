@@ -93,7 +93,11 @@ interface ConsoleApi {
   restart(): Promise<unknown>
   subscribe(
     listener: (update: {
-      slices: { peers?: { peerId: string; transport: string; sinceS: number }[]; storage?: { troubles: { what: string }[]; usedBytes: number | null } }
+      slices: {
+        agent?: { script: { decisions: number } | null }
+        peers?: { peerId: string; transport: string; sinceS: number }[]
+        storage?: { troubles: { what: string }[]; usedBytes: number | null }
+      }
     }) => void
   ): () => void
 }

@@ -55,13 +55,12 @@ export async function withReport<T>(
   }
 }
 
-/** The command that runs this group of specifications alone, with the same share: they may stand in one room, each where the one before has left it. */
+/** The command that runs this group of specs, which may share a room and build on each other. */
 function replay(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
-  const share = process.env.QUORUMBLE_SHARE
   // The name is a pattern: it ends before the first character that means something in one, or in a shell.
   const [group = ''] = /^[\w ,’:-]*/.exec(currentTestName) ?? []
-  return `${share ? `QUORUMBLE_SHARE=${share} ` : ''}npm run test:e2e -- ${relative(root, testPath)}${group.trim() === '' ? '' : ` -t "${group.trim()}"`}`
+  return `npm run test:e2e -- ${relative(root, testPath)}${group.trim() === '' ? '' : ` -t "${group.trim()}"`}`
 }
 
 /** `withReport` for the steps of one specification. */

@@ -1,6 +1,7 @@
 // @ts-check
 /** What a run of Vitest amounted to, from its JSON report: a run that broke must never count as one without failures. */
 import { relative } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 
 /**
  * @typedef {{passed: number, failed: number, skipped: number}} Count
@@ -31,6 +32,17 @@ export function countVitest(report, exitedWell) {
   }
   if (!exitedWell && count.failed === 0) count.failed++
   return count
+}
+
+/**
+ * @param {string} output of a command that ends with "N passed, N failed"
+ * @param {boolean} exitedWell whether the process ended with 0
+ * @returns {Count} at least one failure if it exited with an error or printed no such line
+ */
+export function countSummary(output, exitedWell) {
+  const summary = [...stripVTControlCharacters(output).matchAll(/^(\d+) passed, (\d+) failed/gm)].at(-1)
+  if (!summary) return { passed: 0, failed: 1, skipped: 0 }
+  return { passed: Number(summary[1]), failed: Math.max(Number(summary[2]), exitedWell ? 0 : 1), skipped: 0 }
 }
 
 /** @param {readonly Count[]} counts @returns {Count} */
@@ -65,13 +77,15 @@ const reason = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0
 /**
  * One command for each test that failed, which runs it alone, and for each file that could not be loaded.
  * @param {unknown} report @param {string} root @param {string} command such as `npm run test:unit --`
+ * @param {{wholeFiles?: boolean}} [options] `wholeFiles`: one command per file, for tests that cannot run alone
  * @returns {string[]}
  */
-export const replays = (report, root, command) =>
+export const replays = (report, root, command, { wholeFiles = false } = {}) =>
   filesOf(report).flatMap(({ name, status, message, assertionResults }) => {
     const failed = assertionResults.filter(test => test.status === 'failed')
     const file = `${command} ${relative(root, name)}`
     if (failed.length === 0) return status === 'failed' ? [file + reason(message)] : []
+    if (wholeFiles) return [file + failed.map(({ fullName, failureMessages }) => reason(`${fullName}: ${failureMessages?.[0] ?? ''}`)).join('')]
     // The option takes a pattern.
     return failed.map(
       ({ fullName, failureMessages }) => `${file} -t ${quoted(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${reason(failureMessages?.[0])}`

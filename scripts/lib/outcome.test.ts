@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { countVitest, replays, slowest, total } from './outcome.mjs'
+import { countSummary, countVitest, replays, slowest, total } from './outcome.mjs'
 
 const file = (status: string, ...tests: string[]) => ({ status, assertionResults: tests.map(each => ({ status: each })) })
 
@@ -22,6 +22,15 @@ describe('countVitest', () => {
     expect(countVitest({}, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
     expect(countVitest({ testResults: [file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
   })
+})
+
+it.each([
+  ['1 passed, 1 failed\nmore\n5 passed, 2 failed\n', false, 5, 2],
+  ['5 passed, 0 failed', true, 5, 0],
+  ['5 passed, 0 failed', false, 5, 1],
+  ['no summary', true, 0, 1]
+])('countSummary reads %j (clean exit: %s)', (output, exitedWell, passed, failed) => {
+  expect(countSummary(output, exitedWell)).toMatchObject({ passed, failed })
 })
 
 it('total adds stage by stage', () => {
@@ -62,6 +71,10 @@ describe('what a run tells at its end', () => {
       String.raw`npm run test:unit -- src/a.test.ts -t 'R5: it'\''s \(so\) fast'` + '\n  # Error: too slow',
       'npm run test:unit -- src/b.test.ts'
     ])
+  })
+
+  it('a command for the whole file if its tests cannot run alone', () => {
+    expect(replays(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
   })
 
   it('nothing of a run that wrote no report', () => {

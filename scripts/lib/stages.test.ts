@@ -38,7 +38,7 @@ it('hands over the environment', async () => {
   expect(await runCommand(command, { timeoutMs: AMPLE_MS, env: { STAGE_TEST: 'given' } })).toMatchObject({ ok: true })
 })
 
-it('ends a stage that takes too long, with everything that it started', async () => {
+it('ends a stage that takes too long, with everything that it started', { tags: 'slow' }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-stages-'))
   const pidFile = join(folder, 'pid')
   // The grandchild ignores SIGTERM: only SIGKILL to the group ends it.

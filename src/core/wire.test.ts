@@ -70,7 +70,7 @@ describe('canonical bytes of every message', () => {
     )
   })
 
-  it('any bit flip of a valid message gives a failure or a value in its only spelling', () => {
+  it('any bit flip of a valid message gives a failure or a value in its only spelling', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
         const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))

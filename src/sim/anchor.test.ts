@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** A room that loses more than a third of its set for good, and the authority's way out (docs/PROTOCOL "The authority goes on"). */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { toHex } from '../core/bytes'
 import { STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -60,7 +60,7 @@ describe('an anchor by the authority', () => {
     expect(rounds.setAt(rounds.round)!.weights.size, 'the returned have seats again').toBe(NODES)
   })
 
-  it.each(sampleOf([1, 2, 3], 1))(
+  it.each([1, 2, 3])(
     'who comes back learns of the anchor and of what is final above it in one step, and writes down each block with its mark (S2): seed %i',
     seed => {
       const simulation = room(seed)
@@ -81,7 +81,7 @@ describe('an anchor by the authority', () => {
     [2, 180],
     [3, 600]
   ] as const
-  it.each(sampleOf(stalls, 1))('however long the room stood still, it goes on for good, and who returns later follows: seed %i, %i s', (seed, stall) => {
+  it.each(stalls)('however long the room stood still, it goes on for good, and who returns later follows: seed %i, %i s', (seed, stall) => {
     const simulation = room(seed)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -164,21 +164,18 @@ describe('an anchor by the authority', () => {
     expect(Math.min(...finals(simulation))).toBeGreaterThan(silentUpTo + 20)
   })
 
-  it.each(sampleOf([2, 3, 6], 1))(
-    'four of five who come back at once, a quorum of the old set, hear first and make no other chain final (S1): seed %i',
-    seed => {
-      const simulation = room(seed)
-      simulation.runUntil(at(30))
-      for (const gone of [1, 2, 3, 4]) simulation.crash(gone, null)
-      simulation.runUntil(at(150 + 3 * seed))
-      simulation.submit(0, { kind: 'reanchor' })
-      simulation.runUntil(at(200 + 20 * seed))
-      for (const back of [1, 2, 3, 4]) simulation.restart(back)
-      simulation.runUntil(at(240 + 20 * seed))
-      const now = finals(simulation)
-      expect(Math.max(...now) - Math.min(...now), `seed ${seed}: ${now.join(' ')}`).toBeLessThanOrEqual(1)
-    }
-  )
+  it.each([2, 3, 6])('four of five who come back at once, a quorum of the old set, hear first and make no other chain final (S1): seed %i', seed => {
+    const simulation = room(seed)
+    simulation.runUntil(at(30))
+    for (const gone of [1, 2, 3, 4]) simulation.crash(gone, null)
+    simulation.runUntil(at(150 + 3 * seed))
+    simulation.submit(0, { kind: 'reanchor' })
+    simulation.runUntil(at(200 + 20 * seed))
+    for (const back of [1, 2, 3, 4]) simulation.restart(back)
+    simulation.runUntil(at(240 + 20 * seed))
+    const now = finals(simulation)
+    expect(Math.max(...now) - Math.min(...now), `seed ${seed}: ${now.join(' ')}`).toBeLessThanOrEqual(1)
+  })
 
   it('if the others were not gone but merely cut off, there are two rooms afterwards: that is why it is a person’s act', () => {
     const scenario: Scenario = { ...STANDARD, ...CALM, seed: 5, nodes: NODES, virtualMs: 600_000 }

@@ -1,9 +1,9 @@
+/** @module-tag slow */
 /**
  * People who come and go, planned by the seed (`npm run sim -- --breaks`, `--leaks`): some close their tabs and open them again together, and meanwhile a person anchors the room
  * anew, or it leaks. Each seed here once broke something; what it was stands beside it.
  */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { familyModule } from '../core/families/registry'
 import { STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -27,7 +27,7 @@ describe('a room that people leave and come back to', () => {
     ['S1: the same among four, of whom one had run out', 107, 4, 'chaos', ''],
     ['S3: who is closed between an anchor and the block that carries it counts votes by the old set', 108, 4, 'midnight', 'firstToQuorum']
   ] as const
-  it.each(sampleOf(anchored, 1))('anchors: %s', (_, seed, nodes, family, mode) => {
+  it.each(anchored)('anchors: %s', (_, seed, nodes, family, mode) => {
     expect(room(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
   })
 
@@ -36,7 +36,7 @@ describe('a room that people leave and come back to', () => {
     ['S1: between two certificates lie more blocks than one answer holds; who returns cannot follow, and leaks alone', 101],
     ['L2: heartbeats for a branch that has lost keep back all that their sender wants', 104]
   ] as const
-  it.each(sampleOf(leaking, 1))('leaks: %s', (_, seed) => {
+  it.each(leaking)('leaks: %s', (_, seed) => {
     expect(room(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
   })
 

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Devices whose clocks are minutes apart: all of them vote in time, and each makes its blocks. */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../core/crypto/verificationCache'

@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { explore } from './explore'
 import type { ExploreReport } from './explore'
 import { EXPLORE_MUTANTS, ONE_CRASH, ONE_HEIGHT, ONE_HEIGHT_WITH_TASTES, twoHeights } from './exploreCases'
@@ -48,7 +48,7 @@ describe('every order of events in a small case', () => {
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it.each(sampleOf(EXPLORE_MUTANTS, 2).map(mutant => [mutant.name, mutant] as const))('finds the mutant %s', (_, { options, finds }) => {
+  it.each(EXPLORE_MUTANTS.map(mutant => [mutant.name, mutant] as const))('finds the mutant %s', (_, { options, finds }) => {
     const { violation } = explore(options)
     expect(violation?.invariant).toBe(finds)
     expect(violation?.schedule.length).toBeGreaterThan(0)

@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** Seeds of long runs (`npm run sim:long`) in which something was wrong once, of the nodes or of the checkers, under all faults of the standard scenario. */
 import { expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
 import { broken } from './testing/runs'
@@ -23,6 +23,6 @@ const FOUND = [
   ['a forgotten anchor, whose block votes have made final since, is no anchor', 'vision', 20050]
 ] as const
 
-it.each(sampleOf(FOUND, 1))('%s (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
+it.each(FOUND)('%s (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
   expect(broken(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
 })

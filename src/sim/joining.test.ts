@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** R13, R14: people join a room together, on machines so busy that the server has not heard them yet when it counts on their votes. */
 import { expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { statusView } from '../node/views/views'
@@ -53,7 +53,7 @@ function longestPause(seed: number, family: string): number {
 }
 
 // Who has answered a call that was taken back, or whose disk refused the answer, must speak again: else such a room stands still until the two minutes of R14 are over.
-it.each(sampleOf([1, 3, 8, 9, 31, 37], 2))('goes on within moments (seed %i)', seed => {
+it.each([1, 3, 8, 9, 31, 37])('goes on within moments (seed %i)', seed => {
   for (const family of ['chaos', 'vision']) expect(longestPause(seed, family), family).toBeLessThan(25_000)
 })
 

@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** R12: a room without an authority that loses more than a third of its set for good, and what its way out costs (docs/PROTOCOL "A leak"). */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -93,7 +93,7 @@ describe('R12: a leak', () => {
     expect(Math.min(...finals(simulation).slice(0, 4))).toBeGreaterThan(finals(simulation)[4]! + LEAK + 20)
   })
 
-  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1))('a partition that is shorter than the leak stays safe, whatever its sides: seed %i', seed => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('a partition that is shorter than the leak stays safe, whatever its sides: seed %i', seed => {
     const told: string[] = []
     const simulation = room({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
     Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => told.push(kind) })
@@ -146,7 +146,7 @@ describe('R12: a leak', () => {
     expect(Math.max(...finals(simulation)) - finals(simulation)[0]!).toBeLessThanOrEqual(1)
   })
 
-  it.each(sampleOf([1, 2, 3, 4], 1))('where it is healed while one side has begun to leak, no two blocks of a height are final: seed %i', seed => {
+  it.each([1, 2, 3, 4])('where it is healed while one side has begun to leak, no two blocks of a height are final: seed %i', seed => {
     const begun = new Set<boolean>()
     // Three of five hold no quorum, two of five hold a third.
     const simulation = room({ seed, nodes: 5, rules: STATE_VERSION })

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** R13, R14: a server and visitors vote; the visitors leave as people do; whoever comes next finds a room that is alive. */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'

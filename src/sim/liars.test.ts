@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** Fewer than a third may lie, in every way that the simulator knows, and nothing is lost. */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { AGENT_ACTIVE, AGENT_PENALISED } from '../core/schema'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -13,7 +13,7 @@ import { broken, calm, finals } from './testing/runs'
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 describe('liars', () => {
-  it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))('S1–S10, L1–L3 hold with one liar of four under every fault, seed %i', seed => {
+  it.each([1, 2, 3, 4, 5, 6])('S1–S10, L1–L3 hold with one liar of four under every fault, seed %i', seed => {
     expect(broken(platform, { seed })).toBeNull()
   })
 
@@ -21,7 +21,7 @@ describe('liars', () => {
     expect(broken(platform, { family: 'spacetime', seed: 21013, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
   })
 
-  it.each(sampleOf(STANDARD.liars, 3))('f < n/3: a liar of the kind %s does no harm', kind => {
+  it.each(STANDARD.liars)('f < n/3: a liar of the kind %s does no harm', kind => {
     expect(broken(platform, { seed: 21, liars: [kind], virtualMs: 150_000, healAtMs: 60_000 })).toBeNull()
   })
 

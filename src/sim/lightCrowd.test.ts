@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { createSyncVerifier } from '../core/crypto/verifier'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -19,7 +19,7 @@ function crowd(change: Partial<Scenario> & { seed: number }, lights: number, lia
 }
 
 describe('light nodes in the simulator (T045, T060, F-29)', () => {
-  it.each(sampleOf([1, 2, 3], 1))('seed %i: with three of four peers lying to them under every fault they accept only what is final', seed => {
+  it.each([1, 2, 3])('seed %i: with three of four peers lying to them under every fault they accept only what is final', seed => {
     const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
     const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
     expect(report.wrong).toEqual([])

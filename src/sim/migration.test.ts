@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** The seed's migration (M052–M054) lived by real nodes: a leader alone, then all at once with the leader first, then by ticket. */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { midnight } from '../core/families/midnight/rules'
 import { playgroundConfig } from '../core/genesis'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -17,7 +17,7 @@ describe('midnight changes its mode twice while blocks are made', () => {
     ['with all four there', 0],
     ['with a liar that makes two blocks', 1]
   ] as const
-  it.each(sampleOf(rooms, 1))('%s: the mode changes with an epoch, who speaks changes with it, and nothing stands still', (_, byzantine) => {
+  it.each(rooms)('%s: the mode changes with an epoch, who speaks changes with it, and nothing stands still', (_, byzantine) => {
     /** After the final block of each height, and who proposed for it. */
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()

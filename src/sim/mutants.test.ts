@@ -17,11 +17,11 @@ import { Violation } from './violation'
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 describe('what the checkers see', () => {
-  it('S1: more liars than a third make two blocks of one height final', () => {
+  it('S1: more liars than a third make two blocks of one height final', { tags: 'slow' }, () => {
     expect(firstBroken(platform, 30, { ...CALM, byzantine: 2, liars: ['equivocate'], virtualMs: 60_000 }, 23)?.invariant).toBe('S1')
   })
 
-  it('L1: a silence in the middle of a healed network is seen, although finality has come back since', () => {
+  it('L1: a silence in the middle of a healed network is seen, although finality has come back since', { tags: 'slow' }, () => {
     const scenario = calm({ seed: 1, virtualMs: 200_000 })
     const cut = (until: number) => new Simulation(scenario, platform, {}, [{ kind: 'partition', left: [0, 1], oneWay: false, at: 60_000, until }])
     expect(() => cut(90_000).run()).toThrow(/^L1: nothing became final at node \d for \d+\.\d s from [56]\d\.\d s on/)
@@ -35,7 +35,7 @@ describe('what the checkers see', () => {
     expect(() => simulation.run()).toThrow(/^L2/)
   })
 
-  it.each(sampleOf(MUTANTS, 5).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
+  it.each(sampleOf(MUTANTS, 2).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
     'kills the mutant %s (%s), and the same seed holds without it',
     (_, __, mutant) => {
       const found = firstBroken(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Nodes that crash, lose their disk or are cut off, and what the others lose by it. */
 import { describe, expect, it } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'

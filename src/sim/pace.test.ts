@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** R10: rooms of four whose pace changes while blocks are made, and one of them lies. */
 import { expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { equalBytes } from '../core/bytes'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { DAY_MS, encodeParameters } from '../core/families/midnight/parameters'
@@ -24,7 +24,7 @@ function openRoom(scenario: Partial<Scenario>) {
   return { simulation, core, ask: (config: ChainConfig) => simulation.submit(0, { kind: 'configure', config }) }
 }
 
-it.each(sampleOf(STANDARD.liars, 1))('M001: with a liar (%s), too, the first daily block comes at the next 00:00 UTC, and the way back waits for one', lie => {
+it.each(STANDARD.liars)('M001: with a liar (%s), too, the first daily block comes at the next 00:00 UTC, and the way back waits for one', lie => {
   // Long slots, so that days of silence are few messages.
   const quick = { ...midnight.defaultConfig(0), slotMs: MINUTE_MS, blockIntervalMs: 5 * MINUTE_MS }
   const calm = { ...CALM, transfersPerMinute: 0, socialPerMinute: 0, virtualMs: 5 * DAY_MS }
@@ -47,7 +47,7 @@ it.each(sampleOf(STANDARD.liars, 1))('M001: with a liar (%s), too, the first dai
   expect(since.length).toBeGreaterThan(3 + 8)
 })
 
-it.each(sampleOf(['chaos', 'midnight'], 1))('%s: while the pace changes again and again, faults and a liar break no promise (S1–S10, L1–L4)', name => {
+it.each(['chaos', 'midnight'])('%s: while the pace changes again and again, faults and a liar break no promise (S1–S10, L1–L4)', name => {
   const { simulation, ask } = openRoom({ family: name, blockIntervalMs: SLOW_MS })
   const paces: number[] = []
   for (let second = 30; second < 600; second += 30) {

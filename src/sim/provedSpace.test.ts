@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Rooms in which votes go by space, and people who claim more of it than they keep. */
 import { expect, it } from 'vitest'
 import { toHex } from '../core/bytes'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it, vi } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { systemClock } from '../platform/systemClock'

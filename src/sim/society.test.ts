@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** A short life of a room of mixed personalities; the long one is `npm run sim -- --society` (docs/FIGURES.md). */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { hexOf } from '../core/bytes'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Late comers that fetch a state, among nodes that prune, lie and stall: the real node in the simulator. Its checkers hold S1 and S8 after each commit: what was fetched is, byte for byte, what a replay
  * from genesis gives.

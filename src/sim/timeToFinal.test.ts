@@ -1,6 +1,6 @@
+/** @module-tag slow */
 /** How soon a block is final, in virtual time: the figures do not depend on the machine. */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
 import { CALM, NO_AUTHORITY, STANDARD } from './scenario'
@@ -101,21 +101,18 @@ describe('time to final on links of 50 ms', () => {
     ['vision', 0],
     ['vision', 1]
   ] as const
-  it.each(sampleOf(rules, 1))(
-    '%s, mode %i: final everywhere three delays after its turn has come; with the first in line dead, one slot later',
-    (family, mode) => {
-      const soon = 1.2 * LEAST_MS
-      const calm = decided(family, mode)
-      expect(calm.length).toBeGreaterThan(50 * NODES)
-      expect(Math.max(...calm.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(soon)
-      // In vision the dead one is drawn only as long as it counts as present: not with every luck.
-      let second: Decided[] = []
-      for (let seed = 5; second.length === 0 && seed < 9; seed++)
-        second = decided(family, mode, { dead: true, weather: { seed } }).filter(({ rank }) => rank === 1)
-      expect(second.length).toBeGreaterThan(0)
-      expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (OWN_WAIT_MS[family] ?? 0) + soon)
-    }
-  )
+  it.each(rules)('%s, mode %i: final everywhere three delays after its turn has come; with the first in line dead, one slot later', (family, mode) => {
+    const soon = 1.2 * LEAST_MS
+    const calm = decided(family, mode)
+    expect(calm.length).toBeGreaterThan(50 * NODES)
+    expect(Math.max(...calm.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(soon)
+    // In vision the dead one is drawn only as long as it counts as present: not with every luck.
+    let second: Decided[] = []
+    for (let seed = 5; second.length === 0 && seed < 9; seed++)
+      second = decided(family, mode, { dead: true, weather: { seed } }).filter(({ rank }) => rank === 1)
+    expect(second.length).toBeGreaterThan(0)
+    expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (OWN_WAIT_MS[family] ?? 0) + soon)
+  })
 
   it('spacetime: another has a proof for the same slot as the dead one, or for the next; hardly ever is more than one slot lost', () => {
     // Four hundred heights: of fewer, chance gives now and then more than one in a hundred.

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** The four scenarios of the seed (V102–V112), run on real nodes under virtual time. */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex } from '../core/bytes'

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import type { SimApi } from '../../bridge/api'
 import type { LabScript } from '../../bridge/lab'

@@ -103,12 +103,12 @@ describe('a network that asks for pages', () => {
     return wins.reduce((chi, won, i) => chi + (won - (all * shares[i]!) / sum) ** 2 / ((all * shares[i]!) / sum), 0)
   }
 
-  it('shares 2,000 blocks as the space is shared, 1 : 2 : 4 : 8', () => {
+  it('shares 2,000 blocks as the space is shared, 1 : 2 : 4 : 8', { tags: 'slow' }, () => {
     // Three degrees of freedom: exceeded with probability 0.001.
     expect(chiSquare(winsOf([[64], [128], [256], [512]], 2000), [1, 2, 4, 8])).toBeLessThan(16.27)
   })
 
-  it('lets ten small plots win as often as one that is as large as all of them', () => {
+  it('lets ten small plots win as often as one that is as large as all of them', { tags: 'slow' }, () => {
     const small = [...Array.from({ length: 6 }, () => 64), ...Array.from({ length: 4 }, () => 32)]
     expect(chiSquare(winsOf([small, [512]], 2000), [1, 1])).toBeLessThan(10.83)
   })

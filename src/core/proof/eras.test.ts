@@ -153,7 +153,7 @@ describe('forgeries (F-29)', () => {
     }
   })
 
-  it('4,000 mutations are refused, each as a value', () => {
+  it('4,000 mutations are refused, each as a value', { tags: 'slow' }, () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(

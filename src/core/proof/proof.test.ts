@@ -228,7 +228,7 @@ describe('a byte that was altered is found where it is', () => {
     }
   })
 
-  it('every byte of value, siblings and header of one proof', () => {
+  it('every byte of value, siblings and header of one proof', { tags: 'slow' }, () => {
     const file = chain.fileOf(agent)
     for (const { pointer, value } of leaves(file as unknown as Json)) {
       if (!isHex(value) || !/^\/(claim\/(value|leaf|siblings|nodes)|chain\/0\/(header|hash)$)/.test(pointer)) continue
@@ -249,7 +249,7 @@ describe('a byte that was altered is found where it is', () => {
     expect(checkProof(both, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'pair', code: 'hash-mismatch' })
   })
 
-  it('10,000 mutations of real proofs are refused, each as a value', () => {
+  it('10,000 mutations of real proofs are refused, each as a value', { tags: 'slow' }, () => {
     const files = [chain.fileOf(agent), chain.fileOf(transaction), chain.fileOf(sets), chain.fileOf(treasury)]
     const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(

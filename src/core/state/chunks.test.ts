@@ -48,7 +48,7 @@ const places = [...new Map(parts.manifest.places.map(place => [place.root, place
 const full = places.find(({ count }) => count > 1)!
 
 describe('a state in parts (T057–T065)', () => {
-  it('is the same state again, byte for byte, with every agent in its place (T065)', () => {
+  it('is the same state again, byte for byte, with every agent in its place (T065)', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 200 }), fc.nat(1000), (agents, plots, height) => {
         const state = stateOf(agents, plots, height)
@@ -123,7 +123,7 @@ describe('what is not a part of the state is refused (T059, F-29)', () => {
     expect(joinState(parts.manifest.bytes, small.root, holed, new StateIndex())).toMatchObject({ ok: false, code: 'missing-chunk' })
   })
 
-  it('10,000 mutations of manifests and chunks', () => {
+  it('10,000 mutations of manifests and chunks', { tags: 'slow' }, () => {
     const whole = [parts.manifest.bytes, ...places.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
     fc.assert(

@@ -33,14 +33,19 @@ describe('a pool (S088)', () => {
     return { room, made, earned }
   }
 
-  it('shares each reward by what its members have proved, whoever made the block', () => {
-    const { room, made, earned } = mined(60)
-    const reward = Number(room.network.genesis.blockReward)
-    expect(earned[2], 'who is in no pool keeps all').toBe(made[2] * reward)
-    expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
-    // One to two, as their plots are.
-    expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)
-  }, 60_000)
+  it(
+    'shares each reward by what its members have proved, whoever made the block',
+    { tags: 'slow' },
+    () => {
+      const { room, made, earned } = mined(60)
+      const reward = Number(room.network.genesis.blockReward)
+      expect(earned[2], 'who is in no pool keeps all').toBe(made[2] * reward)
+      expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
+      // One to two, as their plots are.
+      expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)
+    },
+    60_000
+  )
 
   it('before anybody has shown space, and for any other purpose, all but the maker have equal parts', () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)

@@ -117,34 +117,39 @@ describe('shares of space (S048, S049)', () => {
 })
 
 describe('votes by proved space', () => {
-  it('founders count alike until enough was shown, then everybody by what they keep; a claim counts for nothing', () => {
-    const network = roomOf()
-    const liar = signerAt(40)
-    let tip = network.tree.final
-    const weights = () => network.signers.map(({ publicKey }) => tip.state.sets.at(-1).weights.get(toHex(publicKey)) ?? 0)
-    const claim = { seed: new Uint8Array(32), leaves: 1 << 21, leafFunction: PAGE_FUNCTION, root: new Uint8Array(32) }
-    const plotting = encode(PlotPayload, claim)
-    for (let height = 1; height <= 200; height++) {
-      const { state } = tip
-      const shown = network.signers
-        .map(signer => [signer, answerOf(state, signer)])
-        .map(([signer, payload]) => (payload.shares.length > 0 ? saysOf(network, state, signer, payload) : null))
-      const lies =
-        height === 1
-          ? [
-              compose.register(network.networkId, liar, 'Liar'),
-              signTransaction(network.networkId, { kind: TX_PLOT, sender: liar.publicKey, nonce: 1, fee: 0n, payload: plotting }, liar)
-            ]
-          : []
-      tip = next(network, tip, [...shown.filter(each => each !== null), ...lies])
-      if (height === 40) expect(weights()).toEqual([1, 1, 1])
-    }
-    const [first, second, third] = weights()
-    // 32, 32 and 64 pages.
-    expect(third / (first + second + third)).toBeCloseTo(1 / 2, 1)
-    expect(first / (first + second + third)).toBeCloseTo(1 / 4, 1)
-    expect(tip.state.sets.at(-1).weights.has(toHex(liar.publicKey))).toBe(false)
-  }, 60_000)
+  it(
+    'founders count alike until enough was shown, then everybody by what they keep; a claim counts for nothing',
+    { tags: 'slow' },
+    () => {
+      const network = roomOf()
+      const liar = signerAt(40)
+      let tip = network.tree.final
+      const weights = () => network.signers.map(({ publicKey }) => tip.state.sets.at(-1).weights.get(toHex(publicKey)) ?? 0)
+      const claim = { seed: new Uint8Array(32), leaves: 1 << 21, leafFunction: PAGE_FUNCTION, root: new Uint8Array(32) }
+      const plotting = encode(PlotPayload, claim)
+      for (let height = 1; height <= 200; height++) {
+        const { state } = tip
+        const shown = network.signers
+          .map(signer => [signer, answerOf(state, signer)])
+          .map(([signer, payload]) => (payload.shares.length > 0 ? saysOf(network, state, signer, payload) : null))
+        const lies =
+          height === 1
+            ? [
+                compose.register(network.networkId, liar, 'Liar'),
+                signTransaction(network.networkId, { kind: TX_PLOT, sender: liar.publicKey, nonce: 1, fee: 0n, payload: plotting }, liar)
+              ]
+            : []
+        tip = next(network, tip, [...shown.filter(each => each !== null), ...lies])
+        if (height === 40) expect(weights()).toEqual([1, 1, 1])
+      }
+      const [first, second, third] = weights()
+      // 32, 32 and 64 pages.
+      expect(third / (first + second + third)).toBeCloseTo(1 / 2, 1)
+      expect(first / (first + second + third)).toBeCloseTo(1 / 4, 1)
+      expect(tip.state.sets.at(-1).weights.has(toHex(liar.publicKey))).toBe(false)
+    },
+    60_000
+  )
 
   /** A room's votes in hundreds of blocks, where owners find as many shares as chance gives them. @returns the greatest part that the first one ever had */
   function greatestPart(parts: number[], blocks: number, random: () => number): number {

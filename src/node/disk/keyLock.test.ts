@@ -28,7 +28,7 @@ describe('a key at rest under a passphrase', () => {
     expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({ ok: false, code: 'damaged' })
   })
 
-  it('T085: each start needs it, and a refused one changes nothing', async () => {
+  it('T085: each start needs it, and a refused one changes nothing', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     expect(await unlockStore(store, null)).toEqual({ ok: true, value: null })
     expect(await changePassphrase(store, null, OLD, random)).toMatchObject({ ok: true })
@@ -40,7 +40,7 @@ describe('a key at rest under a passphrase', () => {
     expect(await next.identity(() => ({ ...identity, name: 'Other' }))).toEqual(identity)
   })
 
-  it('T085: changes and goes only with the present passphrase, also in a tab that is unlocked', async () => {
+  it('T085: changes and goes only with the present passphrase, also in a tab that is unlocked', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     expect(await changePassphrase(store, null, 'short', random)).toMatchObject({ code: 'weak-passphrase' })
     await changePassphrase(store, null, OLD, random)
@@ -53,18 +53,22 @@ describe('a key at rest under a passphrase', () => {
     expect(await unlockStore(new MemoryStore(medium), null)).toEqual({ ok: true, value: null })
   })
 
-  it('T085: of two handles that change it at once one does, the other is told, and the key opens by the passphrase that was taken', async () => {
-    const { medium, store } = await storeWithKey()
-    const other = new MemoryStore(medium)
-    const changes = await Promise.allSettled([changePassphrase(store, null, OLD, random), changePassphrase(other, null, NEW, random)])
-    expect(changes.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
-    expect(changes.find(({ status }) => status === 'rejected')).toMatchObject({ reason: { code: 'locked' } })
-    const after = new MemoryStore(medium)
-    const opened = [await unlockStore(after, OLD), await unlockStore(after, NEW)]
-    expect(opened.filter(result => result.ok).map(result => result.ok && result.value)).toEqual([identity])
-  })
+  it(
+    'T085: of two handles that change it at once one does, the other is told, and the key opens by the passphrase that was taken',
+    { tags: 'slow' },
+    async () => {
+      const { medium, store } = await storeWithKey()
+      const other = new MemoryStore(medium)
+      const changes = await Promise.allSettled([changePassphrase(store, null, OLD, random), changePassphrase(other, null, NEW, random)])
+      expect(changes.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
+      expect(changes.find(({ status }) => status === 'rejected')).toMatchObject({ reason: { code: 'locked' } })
+      const after = new MemoryStore(medium)
+      const opened = [await unlockStore(after, OLD), await unlockStore(after, NEW)]
+      expect(opened.filter(result => result.ok).map(result => result.ok && result.value)).toEqual([identity])
+    }
+  )
 
-  it('T085: a write that fails leaves the key as it was', async () => {
+  it('T085: a write that fails leaves the key as it was', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     await changePassphrase(store, null, OLD, random)
     const failing = new MemoryStore(medium)

@@ -91,7 +91,7 @@ describe('a whole node as a file', () => {
     expect(await again.castVote({ kind: 'notarise', height: promised.height + 1, hash: 'cc', parent: 'bb' }, [])).toEqual({ ok: true })
   })
 
-  it('under a passphrase the key is not in the file in the open, and comes back with the passphrase alone (T085)', async () => {
+  it('under a passphrase the key is not in the file in the open, and comes back with the passphrase alone (T085)', { tags: 'slow' }, async () => {
     const file = await exported({ kind: 'sealed', passphrase: 'correct horse', random })
     expect(Buffer.from(file).includes('secretKey')).toBe(false)
     expect(Buffer.from(await exported({ kind: 'plain' })).includes('secretKey')).toBe(true)
@@ -100,7 +100,7 @@ describe('a whole node as a file', () => {
     expect((await contents(file, 'correct horse')).key?.identity).toEqual(identity)
   })
 
-  it('changed anywhere it is refused with a code, and nothing is taken from it', async () => {
+  it('changed anywhere it is refused with a code, and nothing is taken from it', { tags: 'slow' }, async () => {
     const file = await exported()
     expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
     expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })

@@ -39,7 +39,7 @@ function follow(core: NodeCore) {
 }
 
 describe('any full node serves state headers (T057, T060)', () => {
-  it('members come and go: from genesis to the newest final state at every moment, on the chain that full nodes call final', () => {
+  it('members come and go: from genesis to the newest final state at every moment, on the chain that full nodes call final', { tags: 'slow' }, () => {
     const table = tableOf(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], { minCommittee: 2, heartbeatTtl: 8, epochLength: 3, lookahead: 2 })
     const changes = new Set<string>()
     for (let second = 0; second < 150; second += 3) {

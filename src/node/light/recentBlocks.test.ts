@@ -98,7 +98,7 @@ describe('a phone that takes part', () => {
     })
   })
 
-  it('is told that the room did not take something, and what waits behind it moves up', () => {
+  it('is told that the room did not take something, and what waits behind it moves up', { tags: 'slow' }, () => {
     const { seat, wish, state } = room()
     wish({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
     wish(meme('not stuck'), 'phone')

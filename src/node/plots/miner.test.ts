@@ -131,7 +131,7 @@ describe('a miner', () => {
     ])
   })
 
-  it('S039: finds a proof for a later window, where the first one has none', async () => {
+  it('S039: finds a proof for a later window, where the first one has none', { tags: 'slow' }, async () => {
     // Windows of one slot: more than every third has no proof.
     const { core, miner, thread, run } = await mining(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
     await miner.wish({ kind: 'make', bytes: 1 << 20 })
@@ -178,7 +178,7 @@ describe('a miner', () => {
     expect(found).toEqual(asked.map(({ challenge }) => [challenge, answer]))
   })
 
-  it('makes plots on as many processors as somebody gives, and on no more than there are', async () => {
+  it('makes plots on as many processors as somebody gives, and on no more than there are', { tags: 'slow' }, async () => {
     const { miner, thread } = await mining(new MemoryFolder(), 0)
     expect((await miner.wish({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
     await miner.wish({ kind: 'make', bytes: 1 << 20 })
@@ -237,7 +237,7 @@ describe('its thread', () => {
     expect([...folder.files.keys()]).toEqual([(await again.plots())[0].name, 'letter.txt'])
   })
 
-  it('takes a graphics card where there is one, and the processor where it fails', async () => {
+  it('takes a graphics card where there is one, and the processor where it fails', { tags: 'slow' }, async () => {
     for (const card of [async (...wanted) => plotPages(...wanted), async () => Promise.reject(new Error('The device is lost.'))]) {
       const thread = new PlotService(on(new MemoryFolder(), async () => card))
       await thread.open(owner)

@@ -33,7 +33,7 @@ async function copied() {
 }
 
 describe('a plot on a disk', () => {
-  it('has the root and the answers of the same plot in memory', async () => {
+  it('has the root and the answers of the same plot in memory', { tags: 'slow' }, async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     expect(plot.root).toEqual(tree.root)
@@ -85,7 +85,7 @@ describe('a plot on a disk', () => {
     expect(isMade(folder.files.get('p'))).toBe(true)
   })
 
-  it('keeps what is whole when the disk is full, and goes on when there is room', async () => {
+  it('keeps what is whole when the disk is full, and goes on when there is room', { tags: 'slow' }, async () => {
     const folder = new MemoryFolder(800_000)
     const plot = await PlotFile.begin(await folder.open('p'), plan)
     await expect(plot.make(never)).rejects.toMatchObject({ code: 'storage-full' })
@@ -109,7 +109,7 @@ describe('damage', () => {
     expect(isMade(file)).toBe(true)
   })
 
-  it('never gets into an answer', async () => {
+  it('never gets into an answer', { tags: 'slow' }, async () => {
     const { folder, file } = await copied()
     const plot = await PlotFile.open(await folder.open('p'))
     file.bytes.fill(0, 400)
@@ -117,7 +117,7 @@ describe('damage', () => {
     expect(plot.mended).toBeGreaterThan(0)
   })
 
-  it('of a file that was cut short costs what was cut off, not the plot', async () => {
+  it('of a file that was cut short costs what was cut off, not the plot', { tags: 'slow' }, async () => {
     const { folder, file } = await copied()
     file.length = 700_000
     const plot = await PlotFile.open(await folder.open('p'))
@@ -140,7 +140,7 @@ describe('damage', () => {
 })
 
 describe('what is read of it (S042, S090)', () => {
-  it('a sample finds what the same leaves in memory hold, also round the end', async () => {
+  it('a sample finds what the same leaves in memory hold, also round the end', { tags: 'slow' }, async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     const asked = plan.leaves / 8

@@ -89,7 +89,7 @@ describe('a meme', () => {
     expect(ask(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
   })
 
-  it('is seen by who began at a snapshot after it: a peer has its block, and is asked once', async () => {
+  it('is seen by who began at a snapshot after it: a peer has its block, and is asked once', { tags: 'slow' }, async () => {
     const draft = draftOf('older than you')
     expect(ask(0, { kind: 'meme', draft, attach: false })).toBeNull()
     table.run(200_000)

@@ -79,7 +79,7 @@ const eventsOf = ({ seen }: Live): { event: CoreEvent; now: number }[] =>
 const finalHeight = ({ runtime }: Live): number => runtime.slices().chain.finalHeight
 
 describe('P105, P106: how it begins', () => {
-  it('it connects, catches up, asks to be a member, and makes its first block only when the chain has let it in', async () => {
+  it('it connects, catches up, asks to be a member, and makes its first block only when the chain has let it in', { tags: 'slow' }, async () => {
     const room = new LiveRoom()
     const lives = await room.founders()
     await room.clock.runFor(12_000)
@@ -151,7 +151,7 @@ describe('P109, F-34: what it does besides', () => {
     return { heights, told, made }
   }
 
-  it('memes, alliances and words cost not one height', async () => {
+  it('memes, alliances and words cost not one height', { tags: 'slow' }, async () => {
     const [plain, social] = [await day(false), await day(true)]
     expect(plain.told).toEqual([])
     expect(social.told.join('\n')).toMatch(/Proposed an alliance/)

@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../scripts/lib/tier.mjs'
 import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
 import { AS_WRITTEN } from './index'
 import { linesOf } from './report'
@@ -24,7 +24,7 @@ const BREAKS: Record<string, string> = {
   'personality-approves-invalid': 'S4'
 }
 
-describe.each(sampleOf(AS_WRITTEN, 3).map(entry => [entry.id, entry] as const))('as written (PROTOCOL §3): %s', (_, entry) => {
+describe.each(AS_WRITTEN.map(entry => [entry.id, entry] as const))('as written (PROTOCOL §3): %s', (_, entry) => {
   it('the failure is there with the rule as written', () => {
     const outcome = stored(entry, false)
     expect(outcome.failed, linesOf(entry, outcome).join('; ')).toBe(true)
@@ -43,7 +43,7 @@ describe('on a shipped family, with its other rules in force (PROTOCOL §3)', ()
   const shipped = AS_WRITTEN.flatMap(entry =>
     Object.entries(entry.shipped).map(([family, seed]) => ({ name: `${entry.id} on ${family}, seed ${seed}`, entry, family, seed }))
   )
-  it.each(sampleOf(shipped, 3))('$name: the failure is there, and gone with the sound rule', ({ entry, family, seed }) => {
+  it.each(shipped)('$name: the failure is there, and gone with the sound rule', ({ entry, family, seed }) => {
     const written = entry.run(false, seed, { ...platform, family })
     expect(written.failed, linesOf(entry, written).join('; ')).toBe(true)
     const sound = entry.run(true, seed, { ...platform, family })

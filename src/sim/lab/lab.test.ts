@@ -40,7 +40,7 @@ const VOTE: MessageName = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
 
 describe('a run of the lab', () => {
-  it('is the same each time, in one piece or in many', async () => {
+  it('is the same each time, in one piece or in many', { tags: 'slow' }, async () => {
     const whole = await play({})
     expect((await play({})).digest).toBe(whole.digest)
     expect((await play({ seed: 8 })).digest).not.toBe(whole.digest)
@@ -54,19 +54,24 @@ describe('a run of the lab', () => {
     expect(pieces.flatMap(({ blocks }) => blocks)).toEqual(whole.blocks)
   })
 
-  it('makes blocks final in every family and mode, and tells who made them', async () => {
-    for (const { name, modes } of FAMILIES) {
-      for (const mode of modes) {
-        const piece = await play({ family: name, mode }, 14_000)
-        const finals = marksOf(piece).filter(({ mark }) => mark === 'final')
-        expect(new Set(finals.map(({ node }) => node)).size, `${name} ${mode}`).toBe(5)
-        expect(piece.broken).toBeNull()
-        const { block, mark } = piece.marks
-        const winners = [...block].filter((_, i) => MARKS[mark[i]!] === 'final').map(i => piece.blocks[i]!)
-        for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
+  it(
+    'makes blocks final in every family and mode, and tells who made them',
+    { tags: 'slow' },
+    async () => {
+      for (const { name, modes } of FAMILIES) {
+        for (const mode of modes) {
+          const piece = await play({ family: name, mode }, 14_000)
+          const finals = marksOf(piece).filter(({ mark }) => mark === 'final')
+          expect(new Set(finals.map(({ node }) => node)).size, `${name} ${mode}`).toBe(5)
+          expect(piece.broken).toBeNull()
+          const { block, mark } = piece.marks
+          const winners = [...block].filter((_, i) => MARKS[mark[i]!] === 'final').map(i => piece.blocks[i]!)
+          for (const { height, maker } of winners) expect([height > 0, maker >= 0 && maker < 5]).toEqual([true, true])
+        }
       }
-    }
-  }, 60_000)
+    },
+    60_000
+  )
 
   it.each<[string, Act, Partial<Told>]>([
     ['lost', { do: 'lose', message: VOTE }, { fate: 'lost' }],

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
 import { LEAVING_RULES, STATE_VERSION } from '../../core/state/version'
 import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'

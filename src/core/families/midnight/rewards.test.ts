@@ -60,7 +60,7 @@ describe('D-22: how it is shared', () => {
     expect(TIERS.map((_, i) => byKey.get(toHex(agent(i).publicKey)))).toEqual([1n, 10n, 100n, 1000n].map(weight => (shared * weight) / 1111n))
   })
 
-  it('M015: the list is sorted by key, whatever order the registry has', () => {
+  it('M015: the list is sorted by key, whatever order the registry has', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(agents(30), { minLength: 30 }), shuffled => {
         expect(rewardList(shuffled)).toEqual(rewardList(agents(30)))

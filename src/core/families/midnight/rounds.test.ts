@@ -268,7 +268,7 @@ describe('option C (M023, M024, F-10)', () => {
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
   })
 
-  it('M024: a node with slow links hardly ever wins; in option A it has its share', () => {
+  it('M024: a node with slow links hardly ever wins; in option A it has its share', { tags: 'slow' }, () => {
     const SLOW = 1
     const delay = (from: number, to: number, now: number) => (from === SLOW || to === SLOW ? 400 : 0) + 40 + scattered(from, to, now)
     const share = (mode: number) => {

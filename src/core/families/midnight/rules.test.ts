@@ -372,7 +372,7 @@ describe('missed turns', () => {
 })
 
 describe('F-07, F-06: nothing to grind', () => {
-  it('1,000 contents of a block: the same winners at the next height and the one after, in A and in B', () => {
+  it('1,000 contents of a block: the same winners at the next height and the one after, in A and in B', { tags: 'slow' }, () => {
     for (const mode of [LOWEST_HASH, VRF]) {
       const network = inMode(mode)
       const parent = network.tree.final

@@ -53,7 +53,7 @@ describe('the target (D-31, S036)', () => {
     }
   })
 
-  it('the first difficulty lets nine proofs into a window on average, so that hardly one is empty', () => {
+  it('the first difficulty lets nine proofs into a window on average, so that hardly one is empty', { tags: 'slow' }, () => {
     expect([0n, 1n, 2n, 3n, 4n, 256n, 1n << 37n].map(initialDifficulty)).toEqual([0n, 1n, 1n, 1n, 1n, 29n, 15270994831n])
     const leaves = 120
     const target = targetOf(initialDifficulty(BigInt(leaves)), 0)

@@ -639,7 +639,7 @@ describe('fairness and grinding', () => {
     return scores.indexOf([...scores].sort()[0]!)
   }
 
-  it('over 10,000 challenges the blocks are shared as the leaves are, 1 : 2 : 4', () => {
+  it('over 10,000 challenges the blocks are shared as the leaves are, 1 : 2 : 4', { tags: 'slow' }, () => {
     const wins = [0, 0, 0]
     for (let height = 1; height <= 10_000; height++) wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
     const expected = [1, 2, 4].map(share => (10_000 * share) / 7)

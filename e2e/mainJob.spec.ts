@@ -1,0 +1,198 @@
+/** The main job from end to end, with default settings: the browser specs that `npm test` runs. */
+import type { BrowserContext, Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { sharedBrowser } from './support/chromium'
+import { Classroom, press } from './support/classroom'
+import { hashAt, serverStatus, status, waitForStatus } from './support/node'
+import { consoleOf, look, lookAway, openPage, showScreen } from './support/page'
+import { reporter } from './support/report'
+import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { waitFor } from './support/wait'
+import { withoutServer } from './support/withoutServer'
+
+/** The longest wait for anything that takes a few blocks. */
+const BLOCKS_MS = 60_000
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
+
+describe('three tabs and a server', { tags: 'quick' }, () => {
+  let server: RunningServer
+  const contexts: BrowserContext[] = []
+  const tabs: Page[] = []
+
+  beforeAll(async () => {
+    server = await startServer()
+  })
+  afterAll(async () => {
+    await Promise.all(contexts.map(context => context.close()))
+    await server?.stop()
+  })
+
+  const report = reporter(
+    () => tabs,
+    () => server.output()
+  )
+
+  /** Tabs stay in the background except while they are used, because drawing costs the most CPU. */
+  async function using(tab: Page, action: () => Promise<unknown>): Promise<void> {
+    await look(tab)
+    await action()
+    await lookAway(tab)
+  }
+
+  /** Waits for two more final blocks and checks that every node has the same one. */
+  async function expectProgress(): Promise<void> {
+    const target = (await serverStatus(server.url)).height + 2
+    const reached = (each: { finalHeight: number }) => each.finalHeight >= target
+    const { finalHeight, finalHash } = await waitFor(`final block ${target}`, () => serverStatus(server.url), reached, BLOCKS_MS)
+    for (const tab of tabs) {
+      await waitForStatus(tab, `final block ${finalHeight} in a tab`, each => each.finalHeight >= finalHeight, BLOCKS_MS)
+      expect(await hashAt(tab, finalHeight)).toBe(finalHash)
+    }
+  }
+
+  it('join: each tab becomes a node with one click', () =>
+    report('main job join', async () => {
+      for (let count = 0; count < 3; count++) {
+        const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
+        contexts.push(context)
+        const tab = await openPage(context, server.url, 'unseen')
+        tabs.push(tab)
+        await using(tab, async () => {
+          await button(tab, 'Take part').click()
+          await waitForStatus(tab, 'an identity', each => each.agentId !== '', BLOCKS_MS)
+        })
+      }
+      const nodes = await Promise.all(tabs.map(status))
+      const { networkId } = await serverStatus(server.url)
+      expect(nodes.map(node => node.networkId)).toEqual([networkId, networkId, networkId])
+      expect(new Set(nodes.map(node => node.agentId)).size).toBe(3)
+    }))
+
+  it('vote: all four become validators and finalise the same blocks', () =>
+    report('main job vote', async () => {
+      for (const tab of tabs) await waitForStatus(tab, 'a set of four validators', each => each.validator && each.quorum.validators === 4, BLOCKS_MS)
+      await expectProgress()
+    }))
+
+  it('reload: a tab keeps its identity and its chain, and votes again', () =>
+    report('main job reload', async () => {
+      const tab = tabs[0]!
+      const before = await status(tab)
+      await tab.reload()
+      await using(tab, () => waitForStatus(tab, 'the restarted validator', each => each.validator && each.finalHeight >= before.finalHeight, BLOCKS_MS))
+      expect((await status(tab)).agentId).toBe(before.agentId)
+      expect(await hashAt(tab, before.finalHeight)).toBe(before.finalHash)
+      await expectProgress()
+    }))
+
+  it('meme: one tab publishes it and another shows it', () =>
+    report('main job meme', async () => {
+      const [author, viewer] = tabs as [Page, Page]
+      await using(author, async () => {
+        await author.getByRole('link', { name: 'Make', exact: true }).click()
+        await button(author, /^Finish line/).click()
+        await author.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
+        await button(author, 'Publish').click()
+        await author.getByTestId('progress').filter({ hasText: 'Final in block' }).waitFor()
+      })
+      await using(viewer, async () => {
+        await showScreen(viewer, '#/memes/gallery')
+        await viewer.locator('[data-meme] canvas[data-painted]').first().waitFor()
+        expect(await viewer.locator('[data-meme] [role="img"]').first().getAttribute('aria-label')).toContain('Finish line')
+      })
+    }))
+
+  it('alliance: one tab proposes it, another accepts, and the third sees it', () =>
+    report('main job alliance', async () => {
+      const [proposer, partner, observer] = tabs as [Page, Page, Page]
+      const { name } = await status(partner)
+      for (const tab of tabs) await showScreen(tab, '#/alliances')
+      await using(proposer, () => button(proposer, `Propose to ${name}`).click())
+      await using(partner, () => button(partner, 'Accept').click())
+      await using(observer, async () => {
+        await observer.getByText('Everybody’s', { exact: true }).click()
+        expect(await observer.locator('[data-alliance][data-status="active"]').innerText()).toContain(name)
+      })
+    }))
+
+  it('agent: an example script runs in the sandbox and makes decisions', () =>
+    report('main job agent', async () => {
+      const tab = tabs[2]!
+      const script = () =>
+        tab.evaluate(
+          () =>
+            new Promise<{ decisions: number } | null>(resolve => {
+              const stop = window.quorumble!.subscribe(({ slices }) => {
+                if (slices.agent === undefined) return
+                stop()
+                resolve(slices.agent.script)
+              })
+            })
+        )
+      await using(tab, async () => {
+        await showScreen(tab, '#/agent')
+        await tab.getByRole('group', { name: 'Edit as' }).getByText('Script').click()
+        await button(tab, 'The grinder').click()
+        // This button appears once the example has loaded.
+        await button(tab, 'Dry run').waitFor()
+        await button(tab, /^Run it$/).click()
+        const running = await waitFor('a decision by the script', script, each => each !== null && each.decisions > 0, BLOCKS_MS)
+        expect(running).toMatchObject({ state: 'running', problem: null })
+      })
+      await expectProgress()
+    }))
+
+  it('no tab has thrown an uncaught error', () => {
+    expect(tabs.flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
+  })
+})
+
+describe('a class', { tags: 'quick' }, () => {
+  let server: RunningServer
+  let room: Classroom | undefined
+
+  beforeAll(async () => {
+    server = await startServer()
+  })
+  afterAll(async () => {
+    await room?.close()
+    await server?.stop()
+  })
+
+  const report = reporter(
+    () => room?.pages ?? [],
+    () => server.output()
+  )
+
+  it('students join by address and by QR code, and the wall counts their answers to the teacher', () =>
+    report('main job class', async () => {
+      room = await Classroom.open(server)
+      await room.enter('Anna')
+      await room.enter('Ben', { phone: true })
+      await press(room.teacher, /^Split the room/)
+      await press(room.teacher, 'Ask the class')
+      for (const student of room.students) await room.at(student, () => press(student, /Neither half/))
+      expect(await room.onWall('both answers', /2 of \d+ have answered/)).toContain('2 of 2 have answered')
+    }))
+})
+
+describe('the lab', { tags: 'quick' }, () => {
+  const visit = withoutServer()
+
+  it('runs from a static host, and a partition stops both halves from deciding', () =>
+    visit(
+      'main job lab',
+      async ({ url, context, pages }) => {
+        const page = await openPage(context, `${url}#/lab?r=midnight.lowestHash&n=5&s=7&t=5000`)
+        pages.push(page)
+        await button(page, 'Tear the room').click()
+        await button(page, 'Join the halves').waitFor()
+        for (let block = 0; block < 2; block++) await page.keyboard.press('k')
+        await page.getByRole('heading', { name: 'The room is torn, and neither half can decide.' }).waitFor()
+        expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
+      },
+      { reducedMotion: 'reduce' }
+    ))
+})

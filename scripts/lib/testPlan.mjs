@@ -1,0 +1,76 @@
+// @ts-check
+/** Decides what `npm test`, `npm run test:all` and one shard of it run. */
+
+/**
+ * @typedef {{index: number, count: number}} Shard `index` counts from 1
+ * @typedef {{name: string, script: 'sim' | 'sim:long', options: string}} Simulation
+ * @typedef {object} Plan
+ * @property {'quick' | 'all'} tier the value of QUORUMBLE_TESTS (see tier.mjs)
+ * @property {boolean} checks whether to run the static checks
+ * @property {string[]} unit Vitest options for the unit tests
+ * @property {string[]} e2e Vitest options for the browser specs
+ * @property {Simulation[]} simulations
+ * @property {boolean} browsers whether to run `npm run test:browsers`
+ */
+
+const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
+const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'midnight --mode leader', 'vision --mode adaptive']
+
+/**
+ * Ten virtual minutes per seed, with one Byzantine node.
+ * @param {string} name @param {string} options @param {number} seeds
+ * @returns {Simulation}
+ */
+const slice = (name, options, seeds) => ({ name, script: 'sim', options: `${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
+
+/** @param {number} seeds */
+const eachFamily = seeds => FAMILIES.map(family => slice(family, `--family ${family} --nodes 4`, seeds))
+
+/** @type {Simulation[]} */
+const ALL_SIMULATIONS = [
+  // These two replay recorded seeds, so they fail after any change in the behaviour of the node.
+  { name: 'record', script: 'sim:long', options: '--verify' },
+  { name: 'record of rooms', script: 'sim:long', options: '--rooms --verify' },
+  ...eachFamily(4),
+  ...FAMILIES.map(family => slice(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
+  // Seven nodes leave room for an honest node to lose its disk.
+  ...FAMILIES.map(family => slice(`${family}, seven nodes`, `--family ${family} --nodes 7`, 2)),
+  ...OTHER_MODES.map(mode => slice(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 3))
+]
+
+/**
+ * @param {string} text such as "3/8"
+ * @returns {Shard}
+ * @throws Error if the text names no shard
+ */
+export function parseShard(text) {
+  const [index = 0, count = 0] = /^\d+\/\d+$/.test(text) ? text.split('/').map(Number) : []
+  if (index < 1 || index > count) throw new Error(`--shard must be INDEX/COUNT with an index from 1 to COUNT, such as 3/8 (got "${text}").`)
+  return { index, count }
+}
+
+/** @type {Plan} */
+export const QUICK_PLAN = {
+  tier: 'quick',
+  checks: true,
+  unit: ['--tags-filter=!slow'],
+  e2e: ['--tags-filter=quick'],
+  simulations: eachFamily(1),
+  browsers: false
+}
+
+/** @type {Plan} */
+export const FULL_PLAN = { tier: 'all', checks: true, unit: [], e2e: [], simulations: ALL_SIMULATIONS, browsers: true }
+
+/**
+ * A shard runs whole test files, including their quick tests. It leaves out the checks and the
+ * cross-browser suite, which CI runs on every commit.
+ * @param {Shard} shard
+ * @returns {Plan}
+ */
+export function shardPlan({ index, count }) {
+  // With more shards than files, some shards have no file.
+  const options = [`--shard=${index}/${count}`, '--passWithNoTests']
+  const simulations = ALL_SIMULATIONS.filter((_, position) => position % count === index - 1)
+  return { tier: 'all', checks: false, unit: options, e2e: options, simulations, browsers: false }
+}
