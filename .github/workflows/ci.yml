@@ -4,8 +4,8 @@ on:
   push:
   pull_request:
   schedule:
-    # Other simulator seeds every day, also when nothing changed.
     - cron: '17 3 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -13,21 +13,27 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    # Debian packages all three browser engines, and the tests install them. Ubuntu has no
+    # firefox-esr, and its runners do not let Chromium create its sandbox.
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      # --init reaps the browsers that tests kill; browsers need more than 64 MB of shared memory.
+      options: --init --shm-size=2g
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 60 || 180 }}
     strategy:
       fail-fast: false
       matrix:
         node: ['20.19', '22', '24']
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - run: .ci/run
-        env:
-          # A checkout without history cannot count its commits; runs count up as well.
-          QUORUMBLE_SHARE: ${{ github.run_number }}
+      - name: Let git read the checkout, which another user owns
+        run: git config --system --add safe.directory '*'
+      - name: Quick tests, cross-browser tests and one shard of the slow tests
+        if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: .ci/run
+      - name: All tests (nightly or on request)
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: npm run test:all
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
