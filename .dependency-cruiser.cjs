@@ -31,8 +31,6 @@ const BRIDGE_TYPES = ['^src/bridge/(views|api|audit|hex|memes|alliances|conflict
 const LAB = '^src/bridge/lab(Link)?[.]ts$'
 /** The interfaces between a node and its platform, and how a peer's id names its key; the clock's is apart because pure drivers need it alone. */
 const PORTS = '^src/node/(ports|clock|peerIds|plots/plotDisk)[.]ts$'
-/** What stands in a browser's bundle for a module of libp2p (vite.config.ts). */
-const LEFT_OUT = '^src/platform/libp2p/leftOut/'
 /** Signs with our own variable-time curve, for simulations and tests. */
 const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
 /** Entry points that start the simulator: its worker, and the dispatcher behind `quorumble sim`. */
@@ -127,7 +125,7 @@ module.exports = {
     ...layer(
       'platform-browser',
       'Browser adapters import the ports, the steps of a store, core types, libp2p and idb.',
-      { path: '^src/platform/', pathNot: [HEADLESS, LEFT_OUT, '^src/platform/contract/', '/testing/'] },
+      { path: '^src/platform/', pathNot: [HEADLESS, '^src/platform/contract/', '/testing/'] },
       {
         to: ['^src/platform/(?!headless/|contract/)', PORTS, STORE, SCRIPT_VIEW, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...SANDBOX_LIBRARIES, ...npm('idb/')],
         types: ['^src/core/']
@@ -139,7 +137,6 @@ module.exports = {
       { path: '^src/tab/' },
       { to: ['^src/tab/', '^src/node/', '^src/core/', '^src/agent/', '^src/bridge/', '^src/platform/(?!headless/|contract/)', ...npm('comlink/')] }
     ),
-    ...layer('left-out', 'A stand-in for a module of libp2p knows nothing of the project.', { path: LEFT_OUT }, { to: [LEFT_OUT, ...npm('@noble/')] }),
     ...layer(
       'platform-headless',
       'Headless adapters import the ports, the steps of a store, core types, libp2p, the embedded database, and Node itself.',
@@ -230,7 +227,7 @@ module.exports = {
       name: 'no-orphans',
       severity: 'error',
       comment: 'Nothing imports this file and it imports nothing: dead, or an entry point that belongs in the list.',
-      from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/[^/]+[.](mjs|ts)$', LEFT_OUT, '^[^/]+$'] },
+      from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/[^/]+[.](mjs|ts)$', '^[^/]+$'] },
       to: {}
     },
     {

@@ -1,5 +1,5 @@
 // @ts-check
-/** The size budgets of DEPENDENCIES ("Budgets"), on the files that a visitor really downloads, gzipped. */
+/** Budgets for the gzipped files that a visitor downloads. They catch accidents: raise one, with a reason, rather than contort the code. */
 import { join } from 'node:path'
 import { readBundle } from './scripts/lib/bundle.mjs'
 import { ensurePage } from './scripts/lib/page.mjs'
@@ -12,12 +12,13 @@ const EDITOR = /CodeMirror\.svelte$/
 const inDist = files => files.map(file => join('dist', file))
 
 /**
- * What a full node does not need on its way to a peer is loaded by itself (scripts/lib/bundle.mjs), and what no browser calls is left out (vite.config.ts).
+ * Covers the whole node worker (full and light node, agent, classroom and libp2p), which is one file
+ * so that a running node never needs the server again.
  */
-const FIRST_PEER = '330 kB'
+const FIRST_PEER = '540 kB'
 
 export default [
-  { name: 'JavaScript to a usable first screen', path: inDist(firstScreen), limit: '60 kB', gzip: true },
+  { name: 'JavaScript to a usable first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
   { name: 'through the first remote peer, wasm included', path: inDist(firstPeer), limit: FIRST_PEER, gzip: true },
   ...screens.map(({ name, files }) => ({ name: `lazy screen ${name}`, path: inDist(files), limit: EDITOR.test(name) ? '170 kB' : '60 kB', gzip: true })),
   { name: 'sandbox for scripts, wasm included', path: inDist(sandbox), limit: '255 kB', gzip: true }

@@ -1,5 +1,4 @@
 /** Where a person's script runs: the interpreter, and nothing that it could reach beside it. */
-import '../src/bridge/loadPart'
 import { serveSandbox } from '../src/platform/sandbox/serve'
 import type { SandboxJob } from '../src/platform/sandbox/serve'
 

@@ -1,5 +1,4 @@
 /** The node of a tab. The first message brings the page's WebRTC broker; from then on Comlink speaks. */
-import '../src/bridge/loadPart'
 import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '../src/bridge/api'
 import { LISTENING } from '../src/bridge/surelyWorker'

@@ -1,5 +1,4 @@
 /** The simulator of a tab, in its own thread. */
-import '../src/bridge/loadPart'
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
 import { systemClock } from '../src/platform/systemClock'

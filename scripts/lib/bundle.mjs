@@ -10,13 +10,8 @@ import { dirname, join, relative } from 'node:path'
 /** @typedef {Record<string, Chunk>} Manifest */
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*["'](\.{1,2}\/[^"']+\.js)["']/g
-const DYNAMIC_IMPORT = /\b(?:import|loadPart)\(\s*["'`](\.{1,2}\/[^"'`]+\.js)["'`]/g
 /** `new URL("node.worker-x.js", import.meta.url)`: a worker, a wasm module. The name is relative to the file, or to the page. */
 const ASSET_URL = /new URL\(\s*(?:""\s*\+\s*)?["'`]([^"'`]+\.(?:js|wasm))["'`]/g
-
-/** Parts of the node worker that a full node on its way to a peer does not load: the light node in its place and where it begins, what only the authority of a room does, what a page asks that came from elsewhere than its server, what is told where something is missing, a store without a disk, and what somebody asks for by a click or by founding a network. */
-const ON_DEMAND =
-  /(^|\/)(lightRuntime|beginning|nodeFiles|memoryStore|socialDesk|onDemand|keyLock|keyProtection|agentRunner|openScripts|newestHere|classroom|past|standingOrder|localNetwork|foundNetwork|whatIsMissing)-[^/]+\.js$/
 
 /** @param {string} code @param {RegExp} pattern @returns {string[]} */
 const matches = (code, pattern) => [...code.matchAll(pattern)].map(match => match[1] ?? '')
@@ -25,10 +20,10 @@ const matches = (code, pattern) => [...code.matchAll(pattern)].map(match => matc
  * Every file that loading `entry` brings in.
  * @param {string} dist
  * @param {string[]} entries paths relative to `dist`
- * @param {{lazy: boolean}} options follow `import()` and wasm too, as a worker that is about to join a network does
+ * @param {{wasm: boolean}} options whether to count the WebAssembly files that they refer to
  * @returns {string[]} paths relative to `dist`, each once
  */
-export function closure(dist, entries, { lazy }) {
+export function closure(dist, entries, { wasm }) {
   /** @type {Set<string>} */
   const seen = new Set()
   const open = [...entries]
@@ -38,8 +33,7 @@ export function closure(dist, entries, { lazy }) {
     if (!file.endsWith('.js')) continue
     const code = readFileSync(join(dist, file), 'utf8')
     const next = matches(code, STATIC_IMPORT)
-    if (lazy)
-      next.push(...matches(code, DYNAMIC_IMPORT).filter(name => !ON_DEMAND.test(name)), ...matches(code, ASSET_URL).filter(name => name.endsWith('.wasm')))
+    if (wasm) next.push(...matches(code, ASSET_URL).filter(name => name.endsWith('.wasm')))
     for (const name of next) {
       const path = locate(dist, file, name)
       if (path) open.push(path)
@@ -67,23 +61,23 @@ export function readBundle(dist) {
   const manifest = /** @type {Manifest} */ (listing)
   const entry = Object.values(manifest).find(chunk => chunk.isEntry && chunk.file.endsWith('.js'))
   if (!entry) throw new Error(`${dist} has no page entry: run "npm run build".`)
-  const firstScreen = closure(dist, [entry.file], { lazy: false })
+  const firstScreen = closure(dist, [entry.file], { wasm: false })
   const lazyChunks = [...reachable(manifest, entry)].filter(chunk => chunk !== entry && !firstScreen.includes(chunk.file))
   const isScreen = (/** @type {Chunk} */ chunk) => chunk.src?.endsWith('.svelte') === true
   const isDynamic = dynamicSources(manifest)
   const screens = lazyChunks
     .filter(chunk => isScreen(chunk))
-    .map(chunk => ({ name: chunk.src ?? chunk.file, files: closure(dist, [chunk.file], { lazy: false }).filter(file => !firstScreen.includes(file)) }))
+    .map(chunk => ({ name: chunk.src ?? chunk.file, files: closure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file)) }))
   // Lazy code that is no screen is what the page needs to reach its worker and its peers.
   const plumbing = lazyChunks.filter(chunk => !isScreen(chunk) && isDynamic.has(chunk)).map(chunk => chunk.file)
-  const page = closure(dist, [entry.file, ...plumbing], { lazy: false })
+  const page = closure(dist, [entry.file, ...plumbing], { wasm: false })
   const worker = workerIn(dist, [...firstScreen, ...lazyChunks.map(chunk => chunk.file)], 'node')
-  const node = closure(dist, [worker], { lazy: true })
+  const node = closure(dist, [worker], { wasm: true })
   return {
     firstScreen,
     firstPeer: [...new Set([...page, ...node])],
     screens,
-    sandbox: closure(dist, [workerIn(dist, late(dist, node), 'agent')], { lazy: true })
+    sandbox: closure(dist, [workerIn(dist, node, 'agent')], { wasm: true })
   }
 }
 
@@ -101,14 +95,6 @@ function reachable(manifest, start) {
 
 /** @param {Manifest} manifest */
 const dynamicSources = manifest => new Set(Object.values(manifest).flatMap(chunk => (chunk.dynamicImports ?? []).map(key => manifest[key])))
-
-/** @param {string} dist @param {string[]} files @returns {string[]} what they load after the first peer */
-function late(dist, files) {
-  const named = files
-    .filter(file => file.endsWith('.js'))
-    .flatMap(file => matches(readFileSync(join(dist, file), 'utf8'), DYNAMIC_IMPORT).map(name => locate(dist, file, name)))
-  return named.filter(file => file !== null && ON_DEMAND.test(file)).map(String)
-}
 
 /**
  * @param {string} dist @param {string[]} files that may start it @param {string} name

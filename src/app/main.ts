@@ -3,7 +3,6 @@ import './font.css'
 import './tokens.css'
 import './base.css'
 import './block.css'
-import '../bridge/loadPart'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
@@ -34,7 +33,7 @@ const session = new Session({
   backend: workerBackend,
   bootstrap: async () => (await joining()).fetchBootstrap(document.baseURI),
   rtcWire: async () => (await joining()).openRtcWire(),
-  page: { secureContext: isSecureContext, origin: location.origin },
+  page: { secureContext: isSecureContext, origin: location.origin, debug: new URLSearchParams(location.search).get('debug') },
   keepData: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
   programs: async () => new (await import('./state/node/agentPrograms')).AgentPrograms(storage),

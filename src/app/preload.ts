@@ -1,33 +1,41 @@
 /**
- * Brings a part of the page with its styles. It stands in the place of Vite's own helper (vite.config.ts), which takes styles that it has missed once for loaded: whoever opened the screen later saw it bare.
+ * Runs before every `import()` of the page, as the build's preload function (vite.config.ts).
+ * Chromium never retries a module that failed to load, but a fetch can be repeated. So the files
+ * are downloaded into the HTTP cache first and imported only when all of them have arrived.
  */
 import { PART_MISSING } from '../bridge/client'
-import { fetchSurely } from '../bridge/loadPart'
+import { fetchWithRetry } from './fetchWithRetry'
 
-const styles = new Map<string, Promise<unknown>>()
+/** Files that are loaded or loading, by URL. A failed file is removed, so it is tried again. */
+const files = new Map<string, Promise<void>>()
 
-async function add(href: string): Promise<void> {
-  await fetchSurely(href)
+async function addStylesheet(href: string): Promise<void> {
   const link = Object.assign(document.createElement('link'), { rel: 'stylesheet', href })
   await new Promise((resolve, reject) => {
     link.onload = resolve
-    link.onerror = () => reject(new Error(`${href} cannot be used`))
+    link.onerror = () => reject(new Error(`The stylesheet ${href} did not load.`))
     document.head.append(link)
   })
 }
 
-function style(href: string): Promise<unknown> {
-  const isHere = [...document.styleSheets].some(sheet => sheet.href === href)
-  const style = styles.get(href) ?? (isHere ? Promise.resolve() : add(href))
-  styles.set(href, style)
-  style.catch(() => styles.delete(href))
-  return style
+async function loadFile(url: string): Promise<void> {
+  const isInDocument = [...document.querySelectorAll('link'), ...document.scripts].some(tag => ('href' in tag ? tag.href : tag.src) === url)
+  if (isInDocument) return
+  await fetchWithRetry(url)
+  if (url.endsWith('.css')) await addStylesheet(url)
 }
 
-/** @param files styles, relative to who imports the part */
-export async function preload<T>(load: () => Promise<T>, files: readonly string[] = [], importer = ''): Promise<T> {
+function loadOnce(url: string): Promise<void> {
+  const loading = files.get(url) ?? loadFile(url)
+  files.set(url, loading)
+  loading.catch(() => files.delete(url))
+  return loading
+}
+
+/** @param paths the chunk, its static imports and their stylesheets, relative to `importer` */
+export async function preload<T>(load: () => Promise<T>, paths: readonly string[] = [], importer = ''): Promise<T> {
   try {
-    await Promise.all(files.map(file => style(new URL(file, importer).href)))
+    await Promise.all(paths.map(path => loadOnce(new URL(path, importer).href)))
     return await load()
   } catch (error) {
     dispatchEvent(new Event(PART_MISSING))

@@ -60,7 +60,12 @@ export interface StartOptions {
   transports: { tab: boolean; webrtc: boolean; relay: boolean }
   iceServers: { urls: string[] }[]
   /** What the page knows and a worker cannot: is this a secure context, can data channels be transferred. */
-  page: { secureContext: boolean; origin: string }
+  page: {
+    secureContext: boolean
+    origin: string
+    /** Namespaces of libp2p's debug log to print to the console. */
+    debug?: string | null
+  }
 }
 
 /** What a person or a script wants to do; the node adds nonce, fee default and signature. */

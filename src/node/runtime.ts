@@ -8,29 +8,35 @@ import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../bridge/api'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../bridge/views'
 import type { SpaceView, SpaceWish } from '../bridge/space'
-import type { BlockDesk } from './blocks/blockDesk'
+import { BlockDesk } from './blocks/blockDesk'
 import type { KeptChain } from './disk/keptChain'
 import { openCore } from './disk/openCore'
 import type { CoreOptions, Opening } from './disk/openCore'
-import type { StateAuditor } from './disk/stateAuditor'
-import type { ProofDesk } from './light/proofDesk'
+import { StateAuditor } from './disk/stateAuditor'
+import { ProofDesk } from './light/proofDesk'
+import { sharedCheckpoint } from './light/sharedCheckpoint'
+import { witnessReply } from './light/witnessService'
+import { handIn } from './live/handIn'
 import { LiveNode } from './live/liveNode'
 import type { LiveOptions } from './live/liveNode'
 import type { CoreEvent, Effect, Input, Intent, SharedEffect } from './messages'
 import type { NodeCore } from './nodeCore'
 import { isRefusal } from './peers/ingress'
-import type { Whereabouts } from './peers/whereabouts'
-import type { Miner } from './plots/miner'
+import { handOver } from './peers/questions'
+import { serveRange } from './peers/serveRange'
+import { Whereabouts } from './peers/whereabouts'
+import { Miner, withoutPlots } from './plots/miner'
 import type { PlotThread } from './plots/plotService'
-import type { PeerId, PeerLink, ScriptRunner, StoredChunk, Topic, Verdict } from './ports'
-import type { SocialDesk } from './social/socialDesk'
+import type { PeerId, ScriptRunner, StoredChunk, Topic, Verdict } from './ports'
+import { SocialDesk } from './social/socialDesk'
 import { OwnAgent } from './turns/ownAgent'
+import { listing } from './views/listing'
 import { LogBook } from './views/logBook'
 import { miningView } from './views/miningView'
 import { miningLine, Narrator } from './views/narrator'
 import { agentsView, chainView, nameOf, roundView, statusView } from './views/views'
-
-const onDemand = () => import('./onDemand')
+import { apiFailure } from './wishes/refusals'
+import { askerOf, readWish } from './wishes/table'
 
 /** How long whoever leaves waits for somebody who has heard it. */
 const GOODBYE_MS = 2000
@@ -73,10 +79,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #role: RuntimeOptions['role']
   readonly #narrator: Narrator
   /** Null until it is loaded, after the first final block. */
-  #auditor: StateAuditor | null = null
+  readonly #auditor: StateAuditor
   /** Comes with it. */
-  #whereabouts: Whereabouts | null = null
-  #auditorComes = false
+  readonly #whereabouts: Whereabouts
   #social: SocialDesk | null = null
   #proofs: ProofDesk | null = null
   #miner: Promise<Miner | null> | null = null
@@ -123,6 +128,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#role = options.role
     this.#openPlots = options.openPlots
     this.#narrator = narrator
+    const ask: Whereabouts['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
+    this.#whereabouts = new Whereabouts(core, options.store, ask, parted => this.say('warning', PARTED[parted]))
+    this.#auditor = new StateAuditor(
+      () => this.timers.now(),
+      text => {
+        this.bump('stateMismatches')
+        this.say('error', text)
+      }
+    )
     this.agent = new OwnAgent({
       core,
       now: () => this.timers.now(),
@@ -164,52 +178,26 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     if (from != null) this.publisher.pulse({ from, to: toHex(this.#core.publicKey), kind, height, sentAt: now, arriveAt: now + 300, lost: false })
   }
 
-  protected override onLinks(links: PeerLink[]): void {
-    // Not needed on the way to a peer, but fetched while whoever serves the page is still there: a
-    // room goes on without.
-    if (this.links.size === 0 && links.length > 0) void onDemand().catch(() => undefined)
-    super.onLinks(links)
-  }
-
-  /** A look at the own state now and then; nobody waits for it, so neither does a node on its way to a peer. */
+  /** Periodic checks of this node's own state and of whether it is still on the room's chain. */
   #audit(): void {
-    this.#auditor?.step(this.#core.tree.final)
-    this.#whereabouts?.follow(this.timers.now())
-    if (this.#auditorComes || this.#core.tree.final.height === 0) return
-    this.#auditorComes = true
-    void this.#openMiner(true).catch(() => undefined)
-    const come = onDemand().then(({ StateAuditor, Whereabouts }) => {
-      const ask: Whereabouts['ask'] = (to, name, bytes) => this.requests.ask(to, name, bytes)
-      this.#whereabouts = new Whereabouts(this.#core, this.options.store, ask, parted => this.say('warning', PARTED[parted]))
-      this.#auditor = new StateAuditor(
-        () => this.timers.now(),
-        text => {
-          this.bump('stateMismatches')
-          this.say('error', text)
-        }
-      )
-    })
-    come.catch(() => (this.#auditorComes = false))
+    if (this.#core.tree.final.height === 0) return
+    if (this.#miner === null) void this.#openMiner(true).catch(() => undefined)
+    this.#auditor.step(this.#core.tree.final)
+    this.#whereabouts.follow(this.timers.now())
   }
 
   protected perform(effect: OwnEffect, now: number): void {
     const { store } = this.options
     switch (effect.type) {
       case 'serveRange':
-        return this.answers.answerBy(
-          effect.id,
-          onDemand().then(({ serveRange }) => serveRange(store, effect.from, effect.count))
-        )
+        return this.answers.answerBy(effect.id, serveRange(store, effect.from, effect.count))
       case 'serveWitness':
         return this.answers.answerBy(
           effect.id,
-          onDemand().then(({ witnessReply }) => witnessReply(this.#core, effect.asked, effect.packed))
+          Promise.resolve().then(() => witnessReply(this.#core, effect.asked, effect.packed))
         )
       case 'serveProof':
-        return this.answers.answerBy(
-          effect.id,
-          this.#proofDesk().then(desk => desk.answer(effect.subject))
-        )
+        return this.answers.answerBy(effect.id, this.#proofDesk().answer(effect.subject))
       case 'store':
         return void this.#store(effect)
       case 'commit':
@@ -229,7 +217,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     const name = { final: 'blocksFinal', proposed: 'blocksProposed' }[event.kind as string]
     this.bump(name ?? event.kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase()))
     const told = this.#narrator.tell(this.#core, event, now)
-    if (event.kind === 'anchor-refused') this.#whereabouts?.refused()
+    if (event.kind === 'anchor-refused') this.#whereabouts.refused()
     const mining = miningLine(event)
     if (mining !== null) return this.note('info', 'mining', mining)
     const level = event.kind === 'abstained' || event.kind === 'refused-block' || event.kind === 'evidence' ? 'warn' : 'info'
@@ -270,7 +258,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   status(): Status {
     const status = statusView(this.#core, { ...this.surroundings, role: this.#role, storeSound: this.keeper.sound }, this.timers.now())
-    return { ...status, parted: this.#whereabouts?.parted ?? null }
+    return { ...status, parted: this.#whereabouts.parted }
   }
 
   mining(): MiningStatus {
@@ -306,7 +294,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       agents: agentsView(core, online),
       peers,
       storage: this.keeper.view({ states: states.size, hits: states.hits, misses: states.misses }),
-      info: this.info({ validation: this.#auditor?.view() ?? { checkedHeight: null, checks: 0, mismatch: null }, light: null }),
+      info: this.info({ validation: this.#auditor.view(), light: null }),
       mining: this.mining(),
       social: this.#socialWatched ? (this.#social?.view() ?? null) : null,
       agent: this.agent.view()
@@ -324,7 +312,6 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   async #beginMiner(kept: boolean): Promise<Miner | null> {
     const opened = (await this.#openPlots?.(kept)) ?? null
     if (opened === null) return null
-    const { Miner } = await onDemand()
     const miner = new Miner(
       {
         core: this.#core,
@@ -349,17 +336,15 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       // Who only looks makes no place for plots.
       const miner = await this.#openMiner(wish === null)
       if (miner !== null) return miner.wish(wish)
-      return wish === null ? { ok: true, value: (await onDemand()).withoutPlots(this.#core) } : NO_PLOTS
+      return wish === null ? { ok: true, value: withoutPlots(this.#core) } : NO_PLOTS
     })
   }
 
-  async #blockDesk(): Promise<BlockDesk> {
-    const { BlockDesk } = await onDemand()
+  #blockDesk(): BlockDesk {
     return (this.#blocks ??= new BlockDesk(this.#core, this.options.store, question => this.requests.askAround(this.#core.peers, question)))
   }
 
-  async #proofDesk(): Promise<ProofDesk> {
-    const { ProofDesk } = await onDemand()
+  #proofDesk(): ProofDesk {
     return (this.#proofs ??= new ProofDesk(this.#core, this.options.store, {
       peers: () => this.links.transports().map(({ peerId }) => peerId),
       ask: (peer, bytes) => this.requests.ask(peer, 'proofRequest', bytes)
@@ -367,11 +352,11 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   block(heightOrHash: number | string): Promise<ApiResult<BlockDetail>> {
-    return this.wish(async () => (await this.#blockDesk()).block(heightOrHash))
+    return this.wish(async () => this.#blockDesk().block(heightOrHash))
   }
 
   audit(heightOrHash: number | string): Promise<ApiResult<BlockAudit>> {
-    return this.wish(async () => (await this.#blockDesk()).audit(heightOrHash))
+    return this.wish(async () => this.#blockDesk().audit(heightOrHash))
   }
 
   /** What a light node would do with this block. */
@@ -381,7 +366,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   witness(heightOrHash: number | string): Promise<ApiResult<{ check: BlockCheck; bytes: Uint8Array }>> {
-    return this.wish(async () => (await this.#blockDesk()).witness(heightOrHash))
+    return this.wish(async () => this.#blockDesk().witness(heightOrHash))
   }
 
   /**
@@ -389,22 +374,21 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    * @param asks whether peers are asked for what has been let go of here
    */
   prove(subject: string, asks = true): Promise<ApiResult<string>> {
-    return this.wish(async () => (await this.#proofDesk()).file(subject, asks))
+    return this.wish(async () => this.#proofDesk().file(subject, asks))
   }
 
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
-    return (await onDemand()).sharedCheckpoint(this.#core)
+    return sharedCheckpoint(this.#core)
   }
 
   /** Memes and alliances for people. */
   async social(): Promise<SocialDesk> {
-    const { SocialDesk } = await import('./social/socialDesk')
-    return (this.#social ??= new SocialDesk(this.#core, this.options.store, async height => (await this.#blockDesk()).old(height)))
+    return (this.#social ??= new SocialDesk(this.#core, this.options.store, async height => this.#blockDesk().old(height)))
   }
 
   /** Everything of a kind, a page at a time. @param after `next` of the page before; null: the first one */
   list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
-    return this.wish(async () => (await onDemand()).listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
+    return this.wish(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
   }
 
   /**
@@ -413,7 +397,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
    */
   handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>> {
     return this.wish(async () =>
-      (await onDemand()).handIn(
+      handIn(
         bytes,
         this.door,
         input => this.input(input),
@@ -432,21 +416,18 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** @param intent a console may send anything, or nothing */
   protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
-    // A tab that goes away has no time to load anything.
-    if (intent?.kind === 'leave') return { ok: true, value: { kind: 'leave' } }
-    const { askerOf, readWish } = await onDemand()
     return readWish(intent, askerOf(this.#core))
   }
 
   protected async explain(failure: Failure): Promise<ApiFailure> {
-    return (await onDemand()).apiFailure(failure)
+    return apiFailure(failure)
   }
 
   override async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     const result = await super.submit(intent)
     // Whoever says goodbye closes the tab next: somebody has to have heard it.
     if (result.ok && intent.kind === 'leave') {
-      const heard = onDemand().then(({ handOver }) => this.requests.askAround(this.#core.peers, handOver(this.#core)))
+      const heard = this.requests.askAround(this.#core.peers, handOver(this.#core))
       const timeUp = new Promise(resolve => this.timers.after(GOODBYE_MS, () => resolve(null)))
       await Promise.race([heard, timeUp]).catch(() => null)
     }

@@ -29,6 +29,7 @@ import type { LightSocial } from '../node/light/lightSocial'
 import type { Gallery } from '../node/social/gallery'
 import type { OwnAgent } from '../node/turns/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
+import { enableLibp2pLogging } from '../platform/libp2p/logging'
 import { openNode } from './openNode'
 import type { Keyed, OpenedNode } from './openNode'
 import { failureOf, LockedKey } from './startFailure'
@@ -92,6 +93,7 @@ export class NodeService implements NodeApi {
     if (this.#node !== null) return { ok: true, value: this.#node.runtime.status() }
     if (this.#starting) return { ok: false, code: 'starting', message: 'The node is starting already.' }
     this.#starting = true
+    if (options.page.debug) enableLibp2pLogging(options.page.debug)
     // Of a start that failed.
     this.#keyed = undefined
     try {

@@ -7,6 +7,7 @@ import { defaultPersonality } from '../../core/taste/personalities'
 import type { Personality } from '../../core/taste/personalities'
 import { NodeCore } from '../nodeCore'
 import type { Identity, NodeStore, Stored } from '../ports'
+import { StandingOrder } from '../rest/standingOrder'
 import { keptChain, letGo } from './keptChain'
 import type { KeptChain } from './keptChain'
 
@@ -56,8 +57,7 @@ export async function openCore(
   const signer = createSigner(identity.secretKey, fastSign)
   const { name } = identity
   const personality = wanted ?? defaultPersonality(signer.publicKey)
-  // Few are: a tab on its way to its first peer does without.
-  const standing = isAuthority(decoded.value, signer.publicKey) ? (await import('../rest/standingOrder')).StandingOrder : undefined
+  const standing = isAuthority(decoded.value, signer.publicKey) ? StandingOrder : undefined
   const open = ({ stored, stateHeaders }: KeptChain) =>
     NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, renewsRules, standing }, stored, now)
   let kept = read ?? (await keptChain(store, say))

@@ -7,9 +7,7 @@ import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { Clock } from '../clock'
 import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
-
-/** Sentences about what is wrong, loaded when something is. */
-const words = () => import('../onDemand')
+import { findingText, troubleText } from './troubles'
 
 /** Retry of a write that the store refused. */
 const RETRY_MS = 2000
@@ -53,8 +51,6 @@ export class StoreKeeper {
   #prunedTo = 0
   /** What the store has found amiss, as far as it was told. */
   readonly #findings: Missing[] = []
-  /** What the trouble means here, and what helps. */
-  #advice: Missing | null = null
 
   /**
    * @param clock its timers end with the node
@@ -231,10 +227,6 @@ export class StoreKeeper {
     if (this.#trouble?.code !== trouble.code) this.teller.say('error', `Storage: ${trouble.message} This node abstains from voting until a write succeeds.`)
     this.#trouble = trouble
     this.teller.log(`${trouble.code}: ${trouble.message}`)
-    void words().then(
-      ({ troubleText }) => (this.#advice = troubleText(trouble)),
-      () => undefined
-    )
     return trouble
   }
 
@@ -246,7 +238,7 @@ export class StoreKeeper {
   /** To be called now and then; asks the store when it is time to. */
   async measure(isSeen = true): Promise<void> {
     const now = this.clock.now()
-    if (this.#usageAt > 0 && now < this.#usageAt + (isSeen ? 0 : UNSEEN_USAGE_MS - USAGE_EVERY_MS)) return this.#tellFindings().catch(() => undefined)
+    if (this.#usageAt > 0 && now < this.#usageAt + (isSeen ? 0 : UNSEEN_USAGE_MS - USAGE_EVERY_MS)) return this.#tellFindings()
     this.#usageAt = now + USAGE_EVERY_MS
     try {
       this.#usage = await this.store.usage()
@@ -254,7 +246,7 @@ export class StoreKeeper {
     } catch {
       // Whatever is wrong shows with the next write.
     }
-    await this.#tellFindings().catch(() => undefined)
+    this.#tellFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
       this.#prunedTo = this.#usage.lowestBlock
       this.teller.log(`over the budget: blocks below the newest snapshot go, the lowest is ${this.#usage.lowestBlock}`)
@@ -275,9 +267,7 @@ export class StoreKeeper {
     )
   }
 
-  async #tellFindings(): Promise<void> {
-    if (this.store.findings().length === this.#findings.length) return
-    const { findingText } = await words()
+  #tellFindings(): void {
     for (const finding of this.store.findings().slice(this.#findings.length)) {
       const text = findingText(finding)
       this.#findings.push(text)
@@ -286,7 +276,7 @@ export class StoreKeeper {
   }
 
   view(cache: StorageView['cache']): StorageView {
-    const troubles = [...(this.#trouble === null || this.#advice === null ? [] : [this.#advice]), ...this.#findings]
+    const troubles = [...(this.#trouble === null ? [] : [troubleText(this.#trouble)]), ...this.#findings]
     return { ...this.#usage, budgetBytes: this.#budget(), snapshots: this.#snapshots, cache, troubles }
   }
 }

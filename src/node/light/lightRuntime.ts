@@ -27,10 +27,11 @@ import { EventBook } from '../views/eventBook'
 import { LogBook } from '../views/logBook'
 import { tellSocial } from '../social/sentences'
 import { apiFailure } from '../wishes/refusals'
+import { readWish } from '../wishes/table'
 import { forkFile } from './forkFile'
 import { storedSteps } from './keptHeaders'
 import { LightCore } from './lightCore'
-import type { LightSocial } from './lightSocial'
+import { LightSocial } from './lightSocial'
 import { lightAgents, lightChain, lightNameOf, lightStatus } from './lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookedUp } from './messages'
 import { shared } from './sharedCheckpoint'
@@ -243,7 +244,6 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   protected async parse(intent: TransactionIntent): Promise<ApiResult<Intent>> {
-    const { readWish } = await import('../wishes/table')
     return readWish(intent, { publicKey: this.#core.publicKey, record: this.#core.own?.record ?? null, stateAt: null })
   }
 
@@ -253,7 +253,6 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   /** Memes and alliances for people, as far as the newest blocks tell. */
   async social(): Promise<{ gallery: LightSocial }> {
-    const { LightSocial } = await import('./lightSocial')
     return { gallery: (this.#social ??= new LightSocial(this.#core)) }
   }
 

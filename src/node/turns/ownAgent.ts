@@ -1,10 +1,11 @@
-/** The agent of a live node, as its page sees it. What runs one is loaded when somebody runs one: a node comes to its peers without. */
+/** The agent of a live node, as its page sees it. */
 import type { AgentProgram } from '../../agent/config/config'
 import type { Failure, Result } from '../../bridge/api'
 import type { AgentRunView, DryRunRow } from '../../bridge/views'
-import type { AgentHost, AgentRunner } from './agentRunner'
+import { AgentRunner } from './agentRunner'
+import type { AgentHost } from './agentRunner'
 
-const NO_RUNNER: Failure = { ok: false, code: 'unavailable', message: 'The code for agents did not arrive. Reload the page as soon as its server answers.' }
+const STOPPED: Failure = { ok: false, code: 'unavailable', message: 'The node has stopped. Start it again to run an agent.' }
 
 export class OwnAgent {
   /** Null until somebody runs an agent of their own. */
@@ -15,18 +16,15 @@ export class OwnAgent {
 
   /** Hot: from the next block on, without a restart. */
   async run(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
-    return (await this.#loaded())?.run(program) ?? NO_RUNNER
+    return this.#started()?.run(program) ?? STOPPED
   }
 
   async dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>> {
-    return (await this.#loaded())?.dryRun(program) ?? NO_RUNNER
+    return this.#started()?.dryRun(program) ?? STOPPED
   }
 
-  /** @returns null when its code does not arrive, or the node has ended meanwhile */
-  async #loaded(): Promise<AgentRunner | null> {
-    const loaded = await import('./agentRunner').catch(() => null)
-    if (loaded === null || this.#stopped) return null
-    return (this.#runner ??= new loaded.AgentRunner(this.host))
+  #started(): AgentRunner | null {
+    return this.#stopped ? null : (this.#runner ??= new AgentRunner(this.host))
   }
 
   /** Call after each input: a new round is a new question to the script. */

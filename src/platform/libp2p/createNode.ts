@@ -12,7 +12,6 @@ import { gossipsubOf } from './gossip'
 import { GossipGate } from './gossipGate'
 import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
-import { seldomCredit } from './seldomCredit'
 import { wholeSends } from './wholeSends'
 
 /** Exactly the services that the adapter calls by name. */
@@ -53,7 +52,7 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     addresses: { listen: init.listen, announce: init.announce },
     transports: init.transports,
     connectionEncrypters: [wholeSends(noise())],
-    streamMuxers: [seldomCredit(yamux())],
+    streamMuxers: [yamux()],
     // An id that names no such key could say that it is anybody (node/peerIds.ts).
     connectionGater: { ...init.gater, denyInboundEncryptedConnection: isForeign, denyOutboundEncryptedConnection: isForeign },
     // Redialling is ours: RelayKeeper and LinkKeeper know what is worth it.

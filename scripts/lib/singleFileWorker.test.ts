@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'
-import { isolateWorkerEntry } from './workerEntry.mjs'
+import { singleFileWorker } from './singleFileWorker.mjs'
 
 /** Builds a page whose worker shares a module with a chunk that it loads later. */
 function buildWorker(plugin) {
@@ -20,13 +20,12 @@ function buildWorker(plugin) {
   return build({ root, configFile: false, logLevel: 'silent', build: { write: false }, worker: { format: 'es', plugins: () => [plugin] } })
 }
 
-it('moves code that a lazy chunk shares with the worker out of the entry file', async () => {
-  const { output } = await buildWorker(isolateWorkerEntry())
-  const lazy = output.find(file => file.fileName.includes('lazy'))
-  expect(lazy.source).toContain('import')
-  expect(lazy.source).not.toContain('./worker-')
+it('bundles a worker and its lazy imports into one file', async () => {
+  const { output } = await buildWorker(singleFileWorker())
+  expect(output.map(file => file.fileName).filter(name => name.includes('lazy'))).toEqual([])
+  expect(output.find(file => file.fileName.includes('worker')).source).toContain('postMessage')
 })
 
-it('fails the build when a chunk imports the entry file', async () => {
-  await expect(buildWorker({ ...isolateWorkerEntry(), options: undefined })).rejects.toThrow(/lazy.*imports the worker entry/)
+it('fails the build when a worker is split', async () => {
+  await expect(buildWorker({ ...singleFileWorker(), outputOptions: undefined })).rejects.toThrow(/lazy.*was split from a worker/)
 })

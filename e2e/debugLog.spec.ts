@@ -1,0 +1,23 @@
+/** libp2p's own debug log works in the built page. */
+import { expect, it, onTestFinished } from 'vitest'
+import { sharedBrowser } from './support/chromium'
+import { join, waitForStatus } from './support/node'
+import { openPage } from './support/page'
+import { startServer } from './support/server'
+
+it('prints the libp2p namespaces named by ?debug, and none without it', async () => {
+  const server = await startServer()
+  onTestFinished(() => server.stop())
+  const libp2pLines = async (search: string) => {
+    const context = await (await sharedBrowser()).newContext()
+    const lines: string[] = []
+    context.on('console', message => lines.push(message.text()))
+    const page = await openPage(context, server.url + search, 'unseen')
+    await join(page)
+    await waitForStatus(page, 'a peer', status => status.peers.length > 0, 30_000)
+    await context.close()
+    return lines.filter(line => line.includes('libp2p:'))
+  }
+  expect((await libp2pLines('?debug=libp2p:websockets*')).join('\n')).toMatch(/libp2p:websockets.*dialing/)
+  expect(await libp2pLines('')).toEqual([])
+})
