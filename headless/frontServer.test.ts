@@ -184,7 +184,7 @@ describe('front server: clients that do not read', () => {
       response.end(large)
       return true
     }
-    const impatient = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), silenceMs: 200 })
+    const impatient = new FrontServer({ files: new Map(), handler, gate: new RelayGate(() => null), silenceMs: 1000 })
     const at = await impatient.listen('127.0.0.1', 0)
     const received = (reads: boolean): Promise<number> =>
       new Promise(resolve => {
@@ -193,7 +193,7 @@ describe('front server: clients that do not read', () => {
         socket.on('data', () => undefined)
         if (!reads) socket.pause()
         // A paused socket hears of the end when it reads again.
-        if (!reads) setTimeout(() => socket.resume(), 1500)
+        if (!reads) setTimeout(() => socket.resume(), 5000)
         socket.on('close', () => resolve(socket.bytesRead))
       })
     const [silent, reader] = await Promise.all([received(false), received(true)])

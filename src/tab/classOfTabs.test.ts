@@ -11,13 +11,12 @@ const founder = signerAt(1)
 const ada = signerAt(2)
 const channels = []
 
-/** What a page of this browser is answered, or null after a moment. */
+/** The reply that a page of this browser receives. */
 function ask(call) {
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   channels.push(channel)
   const id = String(channels.length)
   const answer = new Promise(resolve => {
-    setTimeout(resolve, 500, null)
     channel.onmessage = ({ data }) => data.say === 'answer' && data.id === id && resolve(data.reply)
   })
   channel.postMessage({ say: 'ask', id, call })
