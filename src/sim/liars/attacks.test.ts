@@ -14,7 +14,7 @@ const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MO
 const attack = (lie: LiarKind, virtualMs: number, change = {}) =>
   attackRun({ lie, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
 
-describe('attacks', { timeout: 120_000 }, () => {
+describe('attacks', () => {
   it('each kind of liar has a stage that can be kept as a file', () => {
     for (const lie of LIAR_KINDS) {
       const run = attack(lie, 60_000)

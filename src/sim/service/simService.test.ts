@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const firstUpdate = () => new Promise<SimUpdate>(resolve => void service.subscribe(resolve))
 
-describe('rules as written, for a lab', { timeout: 120_000 }, () => {
+describe('rules as written, for a lab', () => {
   it('both rules on the stored seed, on the plain family and on a shipped one; what was expected stands beside what was measured', async () => {
     const plain = await service.asWritten({ asWritten: 'own-block-only' })
     expect(plain.ok && plain.value).toMatchObject({ id: 'own-block-only', family: null, failed: { written: true, sound: false } })

@@ -1,5 +1,5 @@
+/** @module-tag slow */
 import { describe, expect, it } from 'vitest'
-import { sampleOf } from '../../../../scripts/lib/tier.mjs'
 import { AS_WRITTEN } from '../../../sim/asWritten/index'
 import { Random } from '../../../sim/random'
 import { Anew } from './anew'
@@ -16,11 +16,8 @@ const api = {
 }
 
 describe('the search for a run in which a rule fails', () => {
-  const rules = sampleOf(
-    AS_WRITTEN.map(({ id }) => id),
-    3
-  )
-  it.each(rules)('finds one for %s, whatever it begins with', { timeout: 120_000 }, async rule => {
+  const rules = AS_WRITTEN.map(({ id }) => id)
+  it.each(rules)('finds one for %s, whatever it begins with', async rule => {
     const random = new Random(7)
     const anew = new Anew(api, rule, below => random.below(below))
     let runs = 0
