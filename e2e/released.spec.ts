@@ -1,0 +1,79 @@
+/** The page opens a Chromium profile and a saved class that release 9675733 wrote. */
+import { execFileSync } from 'node:child_process'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { chromium, type BrowserContext, type Page } from 'playwright-core'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { launchOptions } from './support/chromium'
+import { hashAt, waitForStatus } from './support/node'
+import { openPage, showScreen } from './support/page'
+import { plotsWhen } from './support/plots'
+import { withReport } from './support/report'
+import { startStaticServer, type StaticServer } from './support/staticServer'
+import { patience } from './support/wait'
+
+/** Browser storage belongs to an origin, so the page must appear at the address it had then. */
+const ORIGINAL_HOST = '127.0.0.1:8320'
+const START_MS = 60_000
+/** Minutes after the profile was written, so that the result does not depend on today's date. */
+const REOPENED_AT = 1_798_239_600_000
+
+const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/9675733/${name}`, import.meta.url))
+
+describe('browser data of 9675733', () => {
+  let host: StaticServer
+  let profile: string
+  let context: BrowserContext
+  let page: Page
+
+  beforeAll(async () => {
+    host = await startStaticServer('/', `const { now } = Date; Date.now = () => now() + ${REOPENED_AT - Date.now()}`)
+    profile = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
+    execFileSync('tar', ['-xzf', '-', '--no-same-owner'], { cwd: profile, input: await readFile(sample('browser/profile-static-8320.tar.gz')) })
+    context = await chromium.launchPersistentContext(profile, await launchOptions([`--host-resolver-rules=MAP ${ORIGINAL_HOST} 127.0.0.1:${host.port}`]))
+    context.setDefaultTimeout(patience(START_MS))
+    page = await openPage(context, `http://${ORIGINAL_HOST}/`)
+  })
+  afterAll(async () => {
+    await context?.close()
+    await host?.stop()
+    if (profile) await rm(profile, { recursive: true, force: true, maxRetries: 5 })
+  })
+
+  const reported = (name: string, body: () => Promise<void>) =>
+    withReport(
+      name,
+      () => [page],
+      () => host.missed.join('\n'),
+      body
+    )
+
+  it('the agent returns with its key, chain and plot', () =>
+    reported('released-agent', async () => {
+      const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 25, START_MS)
+      expect(status).toMatchObject({ name: 'Comet-13', agentId: '0322a15ace0748b6f4772043341abf7feb1f7d82', family: 'spacetime' })
+      expect(await hashAt(page, 25)).toBe('4e3ce36c19eaa7052ecce8be1987fa7eff6ee7f364cd19bf031a1cd42dd414a7')
+      expect(await plotsWhen(page, 'the stored plot', plot => plot.state === 'whole')).toMatchObject([{ bytes: 1081344, mended: 0, trouble: null }])
+      await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
+    }))
+
+  it('the solved level and the finished lesson are still marked', () =>
+    reported('released-progress', async () => {
+      await showScreen(page, '#/lab/levels')
+      await page.getByText(/^1 of \d+ are solved/).waitFor()
+      await showScreen(page, '#/lab/lessons')
+      await page.locator('a[href="#/lab/lesson/1"]', { hasText: '✓' }).waitFor()
+      expect(await page.locator('a[href^="#/lab/lesson/"]', { hasText: '✓' }).count()).toBe(1)
+    }))
+
+  it('the saved class opens', () =>
+    reported('released-class', async () => {
+      await showScreen(page, '#/class/past')
+      await page.getByLabel('Open a saved class').setInputFiles(sample('class/quorumble-class.json'))
+      await page.getByText('This was').waitFor()
+      await page.getByRole('slider').press('End')
+      await page.getByText('Is block 10 final?').first().waitFor()
+    }))
+})
