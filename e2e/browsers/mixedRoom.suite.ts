@@ -1,0 +1,133 @@
+/** Chromium, Firefox, WebKit and the server in one room. Each test continues from the previous one. */
+import { describe, expect, it } from 'vitest'
+import { serverStatus, waitForAgreement } from '../support/node'
+import { waitFor } from '../support/wait'
+import { ENGINES } from './support/driver'
+import { INSECURE_HOST, SECURE_HOST } from './support/proxy'
+import { useRoom, type Room } from './support/room'
+
+/** A new node votes after two epochs. This allows for several more, on a quiet machine. */
+const CONSENSUS_MS = 150_000
+
+interface Block {
+  finalisation: { signatures: { voter: string }[] } | null
+}
+interface MemeApi {
+  memes(): Promise<{ value: { memes: { id: string; creator: string; final: boolean }[] } }>
+}
+
+/** Waits until the server has seen each tab's signature in the certificate of a new final block. */
+async function waitForSignatures({ server, tabs }: Room): Promise<void> {
+  const statuses = await Promise.all(tabs.map(tab => tab.status()))
+  const missing = new Map(statuses.map(({ publicKey }, index) => [publicKey, tabs[index]!.engine]))
+  const start = await serverStatus(server.url)
+  // Votes for the block in progress may have been signed earlier.
+  let next = start.height + 2
+  const readNewBlocks = async () => {
+    for (const { finalHeight } = await serverStatus(server.url); next <= finalHeight; next++) {
+      const block = (await (await fetch(`${server.url}/api/blocks/${next}`)).json()) as Block
+      for (const { voter } of block.finalisation?.signatures ?? []) missing.delete(voter)
+    }
+    return [...missing.values()]
+  }
+  const slow = await waitFor('a certificate with votes from two engines', readNewBlocks, engines => engines.length <= 1, CONSENSUS_MS)
+  if (slow.length === 0) return
+
+  // A certificate holds the first three votes of four, so the slowest engine may never be in one.
+  // With another tab disconnected, no block becomes final without it.
+  const other = tabs.find(tab => tab.engine !== slow[0])!
+  const peerIds = [start, ...statuses].map(({ peerId }) => peerId)
+  await other.run(ids => window.quorumble!.cut(ids), peerIds)
+  await waitFor(`a finalisation vote from ${slow[0]}`, readNewBlocks, engines => engines.length === 0, CONSENSUS_MS)
+  await other.run(() => window.quorumble!.cut([]))
+  await waitFor(
+    `${other.engine} to catch up`,
+    () => other.status(),
+    status => status.finalHeight >= next,
+    CONSENSUS_MS
+  )
+}
+
+async function waitForFullValidatorSet({ server, tabs }: Room): Promise<void> {
+  const read = async () =>
+    (await Promise.all([serverStatus(server.url), ...tabs.map(tab => tab.status())])).map(({ validator, quorum }) => ({ validator, ...quorum }))
+  await waitFor(
+    'the server and all engines in the validator set',
+    read,
+    all => all.every(node => node.validator && node.validators === all.length),
+    CONSENSUS_MS
+  )
+}
+
+describe.each([
+  ['secure', SECURE_HOST, true],
+  ['plain-http', INSECURE_HOST, false]
+])('a mixed room on a %s origin', (_, host, isSecure) => {
+  const room = useRoom(ENGINES, host)
+  const { tabs } = room
+
+  it('lets every engine join with the button', async () => {
+    const { networkId } = await serverStatus(room.server.url)
+    for (const tab of tabs) {
+      await tab.open(room.url)
+      expect(await tab.run(() => isSecureContext), tab.engine).toBe(isSecure)
+      await tab.click(/^Take part$/)
+      expect((await tab.status()).networkId, tab.engine).toBe(networkId)
+    }
+  })
+
+  it('finalises blocks with votes from every engine', async () => {
+    await waitForFullValidatorSet(room)
+    await waitForSignatures(room)
+  })
+
+  it('keeps each identity across a reload, and votes again', async () => {
+    // One at a time: the other three remain a quorum.
+    for (const tab of tabs) {
+      const { agentId, name, networkId, finalHeight } = await tab.status()
+      expect(await tab.errors(), tab.engine).toEqual([])
+      await tab.reload()
+      expect((await tab.status()).agentId, tab.engine).toBe(agentId)
+      const later = await waitFor(
+        `a new final block in ${tab.engine}`,
+        () => tab.status(),
+        now => now.finalHeight > finalHeight + 1,
+        CONSENSUS_MS
+      )
+      expect(later, tab.engine).toMatchObject({ agentId, name, networkId })
+    }
+    await waitForFullValidatorSet(room)
+    await waitForSignatures(room)
+  })
+
+  it('shows the meme of each engine in all the others', async () => {
+    const captionOf = (engine: string) => `Hello from ${engine}`
+    for (const tab of tabs) {
+      await tab.show('#/memes')
+      await tab.click(/^Text$/)
+      await tab.waitForElement('.studio .side > textarea')
+      await tab.run(() => document.querySelector<HTMLTextAreaElement>('.studio .side > textarea')!.select())
+      await tab.run(() => document.querySelector<HTMLTextAreaElement>('.studio .side > textarea')!.focus())
+      await tab.driver.type(captionOf(tab.engine))
+      await tab.click(/^Publish/)
+      await tab.waitForElement('[data-testid=progress]')
+    }
+    const authors = await Promise.all(tabs.map(async tab => (await tab.status()).publicKey))
+    for (const tab of tabs) {
+      const finalMemes = () => tab.run(async () => (await (window.quorumble as unknown as MemeApi).memes()).value.memes.filter(meme => meme.final))
+      const hasAll = (memes: { creator: string }[]) => authors.every(author => memes.some(meme => meme.creator === author))
+      await waitFor(`a final meme from every engine in ${tab.engine}`, finalMemes, hasAll, CONSENSUS_MS)
+      await tab.show('#/memes/gallery')
+      for (const engine of ENGINES) {
+        await tab.waitForElement(`[role=img][aria-label*="${captionOf(engine)}"] canvas[data-painted]`)
+      }
+    }
+  })
+
+  it('agrees on the final hash and the state root, without uncaught errors', async () => {
+    const server = () => serverStatus(room.server.url)
+    const statuses = await waitForAgreement([server, ...tabs.map(tab => () => tab.status())], (await server()).finalHeight + 1, CONSENSUS_MS)
+    expect(statuses[0]!.finalHash).toMatch(/^[0-9a-f]{64}$/)
+    for (const tab of tabs) expect(await tab.errors(), tab.engine).toEqual([])
+  })
+})

@@ -1,0 +1,115 @@
+/** Every screen in every engine, at laptop and phone width. Each test continues from the previous one. */
+import { afterAll, describe, expect, it } from 'vitest'
+import { serverStatus } from '../support/node'
+import { ENGINES, LAPTOP, PHONE } from './support/driver'
+import { layoutFaults, waitForStableLayout } from './support/layout'
+import { SECURE_HOST } from './support/proxy'
+import { useRoom, type Room } from './support/room'
+import { makeContactSheets, takeScreenshots } from './support/screenshots'
+import type { Tab } from './support/tab'
+
+interface Screen {
+  name: string
+  /** An address to switch to, or the steps that lead here from the previous screen. */
+  reach: string | ((tab: Tab, room: Room) => Promise<void>)
+  /** Matches once the screen has its content. */
+  ready: string
+}
+
+const FINAL_BLOCK = '.strip a[data-status=final]'
+const LAB = '#/lab?r=midnight.lowestHash&n=5&s=7&t=6090&a=split.0-1.5900'
+
+const click = (label: RegExp) => (tab: Tab) => tab.click(label)
+
+/** The query makes the browser load the page again, which the class screens require. */
+const load = (tab: Tab, { url }: Room, name: string, hash: string) => tab.open(`${url}?${name}${hash}`)
+
+const SCREENS: Screen[] = [
+  { name: 'first', reach: (tab, { url }) => tab.open(`${url}?seed=5eed`), ready: FINAL_BLOCK },
+  { name: 'help', reach: click(/^Help/), ready: 'dialog[open] kbd' },
+  { name: 'practice', reach: '#/experiment', ready: 'main input[type=radio]' },
+  { name: 'lab', reach: LAB, ready: '.stage .node' },
+  { name: 'lab-rules', reach: click(/^Rules:/), ready: 'main section.card[aria-label^=Rules]' },
+  { name: 'lab-compare', reach: click(/^All rules side by side/), ready: '[aria-label="Time: Vision"]' },
+  { name: 'levels', reach: '#/lab/levels', ready: 'main h2' },
+  { name: 'level', reach: '#/lab/level/6', ready: '.stage .node' },
+  { name: 'lessons', reach: '#/lab/lessons', ready: 'main li' },
+  { name: 'flawed-rule', reach: '#/lab/rule/votes-not-persisted', ready: '.stage .node' },
+  { name: 'learn', reach: '#/learn', ready: 'main section' },
+  { name: 'messages', reach: '#/learn/messages', ready: 'main h2' },
+  {
+    name: 'invited',
+    async reach(tab, { server }) {
+      const { relays } = (await (await fetch(`${server.url}/api/bootstrap`)).json()) as { relays: string[] }
+      await tab.show(`#/room/${(await serverStatus(server.url)).networkId}?relay=${encodeURIComponent(relays[0]!)}`)
+    },
+    ready: '.room .button.primary'
+  },
+  {
+    name: 'live',
+    async reach(tab) {
+      await tab.show('#/')
+      await tab.click(/^Take part$/)
+      await tab.waitForElement('.picture.live .act section')
+    },
+    ready: FINAL_BLOCK
+  },
+  { name: 'invite', reach: click(/^Invite/), ready: '.qr svg' },
+  { name: 'studio', reach: '#/memes', ready: '.studio canvas' },
+  {
+    name: 'studio-published',
+    async reach(tab) {
+      await tab.click(/^Finish line/)
+      await tab.click(/^Publish/)
+    },
+    ready: '[data-testid=progress] a'
+  },
+  { name: 'meme', reach: tab => tab.run(() => document.querySelector<HTMLElement>('[data-testid=progress] a')!.click()), ready: 'canvas[data-painted]' },
+  { name: 'gallery', reach: '#/memes/gallery', ready: 'canvas[data-painted]' },
+  { name: 'chain', reach: '#/chain', ready: '.chain svg, .chain table' },
+  { name: 'block', reach: '#/chain/block/2', ready: 'main section' },
+  { name: 'proof', reach: '#/proof/block/2', ready: 'main section' },
+  { name: 'agent', reach: '#/agent', ready: 'main section' },
+  { name: 'agent-toml', reach: click(/^TOML$/), ready: '.editor' },
+  { name: 'alliances', reach: '#/alliances', ready: 'main section' },
+  { name: 'turns', reach: '#/miner', ready: 'main section' },
+  { name: 'node', reach: '#/node', ready: 'main section' },
+  { name: 'class-wall', reach: (tab, room) => load(tab, room, 'wall', '#/class'), ready: '.wall h1' },
+  {
+    name: 'class-teacher',
+    reach: (tab, room) => load(tab, room, 'teacher', /#\/class\/teacher=[\w-]+/.exec(room.server.output())![0]),
+    ready: '.teacher h1'
+  },
+  {
+    name: 'class-student',
+    async reach(tab, room) {
+      await tab.click(/^Split the room/)
+      await tab.click(/^Ask the class/)
+      await load(tab, room, 'student', '#/')
+    },
+    ready: '.options'
+  }
+]
+
+const folder = process.env.QUORUMBLE_SCREENSHOTS
+
+describe.each(ENGINES)('the screens in %s', engine => {
+  const room = useRoom([engine], SECURE_HOST)
+
+  it.each(SCREENS.map(screen => [screen.name, screen] as const))('%s fits a laptop and a phone', async (name, { reach, ready }) => {
+    const tab = room.tabs[0]!
+    await tab.driver.resize(LAPTOP)
+    await tab.run(() => document.querySelector<HTMLDialogElement>('dialog[open]')?.close())
+    await (typeof reach === 'string' ? tab.show(reach) : reach(tab, room))
+    for (const size of [LAPTOP, PHONE]) {
+      await tab.driver.resize(size)
+      await tab.waitForElement(ready)
+      await waitForStableLayout(tab)
+      if (folder) await takeScreenshots(tab, folder, name, size)
+      expect.soft((await tab.run(layoutFaults)).join(' '), `at ${size.width} px`).toBe('')
+    }
+    expect(await tab.errors()).toEqual([])
+  })
+})
+
+if (folder) afterAll(() => makeContactSheets(folder))

@@ -1,0 +1,26 @@
+/** The same Chromium as in the other end-to-end tests, through Playwright. */
+import { chromium } from 'playwright-core'
+import { launchOptions } from '../../support/chromium'
+import { patience } from '../../support/wait'
+import { COMMAND_MS, LAPTOP, type Driver } from './driver'
+
+export async function launchChromium(proxyPort: number): Promise<Driver> {
+  const options = await launchOptions([`--proxy-server=socks5://127.0.0.1:${proxyPort}`])
+  // Hiding WebRTC addresses behind mDNS names would send multicast to the local network. Chromium
+  // reads only one --disable-features flag, so the existing one is extended.
+  const args = options.args.map(flag => (flag.startsWith('--disable-features=') ? `${flag},WebRtcHideLocalIpsWithMdns` : flag))
+  const browser = await chromium.launch({ ...options, args, timeout: patience(COMMAND_MS) })
+  const page = await browser.newPage({ viewport: LAPTOP })
+  page.setDefaultTimeout(patience(COMMAND_MS))
+  return {
+    version: browser.version(),
+    goto: async url => void (await page.goto(url)),
+    reload: async () => void (await page.reload()),
+    evaluate: expression => page.evaluate<string>(expression),
+    resize: size => page.setViewportSize(size),
+    click: (x, y) => page.mouse.click(x, y),
+    type: keys => page.keyboard.type(keys),
+    screenshot: async path => void (await page.screenshot({ path, caret: 'initial' })),
+    close: () => browser.close()
+  }
+}

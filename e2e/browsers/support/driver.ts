@@ -1,0 +1,33 @@
+/** What the suite needs from a browser, whichever protocol controls it. */
+
+export const ENGINES = ['Chromium', 'Firefox', 'WebKit'] as const
+export type Engine = (typeof ENGINES)[number]
+
+/** For a launch or a single command, on a quiet machine. */
+export const COMMAND_MS = 60_000
+
+export interface Size {
+  width: number
+  height: number
+}
+
+export const LAPTOP: Size = { width: 1280, height: 800 }
+export const PHONE: Size = { width: 390, height: 844 }
+
+/** One browser with a fresh profile and a single tab. */
+export interface Driver {
+  readonly version: string
+  goto(url: string): Promise<void>
+  reload(): Promise<void>
+  /** Evaluates an expression that yields a promise of a string. */
+  evaluate(expression: string): Promise<string>
+  /** Sets the size of the viewport in CSS pixels. */
+  resize(size: Size): Promise<void>
+  /** Clicks with the mouse at a point of the viewport. */
+  click(x: number, y: number): Promise<void>
+  /** Presses the keys one after another. */
+  type(keys: string): Promise<void>
+  /** Writes a PNG of the viewport. */
+  screenshot(file: string): Promise<void>
+  close(): Promise<void>
+}

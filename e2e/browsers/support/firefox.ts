@@ -1,0 +1,46 @@
+/** The system's Firefox over WebDriver BiDi, through Puppeteer. Playwright needs a patched build. */
+import { launch } from 'puppeteer-core'
+import { browserProgram } from '../../../scripts/lib/browsers.mjs'
+import { patience } from '../../support/wait'
+import { COMMAND_MS, LAPTOP, type Driver } from './driver'
+
+export async function launchFirefox(proxyPort: number): Promise<Driver> {
+  const browser = await launch({
+    browser: 'firefox',
+    executablePath: browserProgram('firefox'),
+    timeout: patience(COMMAND_MS),
+    defaultViewport: null,
+    // Reporting every request costs CPU time, and no test reads it.
+    networkEnabled: false,
+    extraPrefsFirefox: {
+      'network.proxy.type': 1,
+      'network.proxy.socks': '127.0.0.1',
+      'network.proxy.socks_port': proxyPort,
+      'network.proxy.socks5_remote_dns': true,
+      'network.proxy.failover_direct': false,
+      'network.proxy.allow_bypass': false,
+      'network.dns.disabled': true,
+      'network.trr.mode': 5,
+      'network.manage-offline-status': false,
+      // As in Chromium: no mDNS multicast.
+      'media.peerconnection.ice.obfuscate_host_addresses': false,
+      // Headless Firefox reports no pointer at all; 6 is a mouse (fine, and able to hover).
+      'ui.primaryPointerCapabilities': 6,
+      'ui.allPointerCapabilities': 6
+    }
+  })
+  const page = (await browser.pages())[0] ?? (await browser.newPage())
+  page.setDefaultTimeout(patience(COMMAND_MS))
+  await page.setViewport(LAPTOP)
+  return {
+    version: (await browser.version()).replace(/^.*\//, ''),
+    goto: async url => void (await page.goto(url)),
+    reload: async () => void (await page.reload()),
+    evaluate: expression => page.evaluate(expression) as Promise<string>,
+    resize: size => page.setViewport(size),
+    click: (x, y) => page.mouse.click(x, y),
+    type: keys => page.keyboard.type(keys),
+    screenshot: async path => void (await page.screenshot({ path, captureBeyondViewport: false })),
+    close: () => browser.close()
+  }
+}

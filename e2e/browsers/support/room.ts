@@ -1,0 +1,52 @@
+/** A server and one tab per engine, shared by the tests of a `describe` block. */
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeAll } from 'vitest'
+import { root } from '../../../scripts/lib/stages.mjs'
+import { startServer, type RunningServer } from '../../support/server'
+import { crowd } from '../../support/wait'
+import type { Engine } from './driver'
+import { startProxy, type Proxy } from './proxy'
+import { Tab } from './tab'
+
+/** Block interval on a quiet and on a busy machine, where voters cannot keep up with fast blocks. */
+const INTERVAL_MS = { min: 2000, max: 5000 }
+
+export interface Room {
+  server: RunningServer
+  tabs: Tab[]
+  /** The page's address, with the host name that the room was set up for. */
+  url: string
+}
+
+/** Registers the hooks. The fields of the result are set once the tests run. */
+export function useRoom(engines: readonly Engine[], host: string): Room {
+  const room = { tabs: [] as Tab[] } as Room
+  let proxy: Proxy | undefined
+
+  beforeAll(async () => {
+    const intervalMs = Math.min(INTERVAL_MS.max, Math.max(INTERVAL_MS.min, Math.round(crowd()) * 1000))
+    room.server = await startServer({ intervalMs })
+    room.url = `http://${host}:${room.server.port}/`
+    proxy = await startProxy(room.server.port)
+    for (const engine of engines) room.tabs.push(await Tab.launch(engine, proxy.port))
+    console.log(`${room.tabs.map(({ engine, driver }) => `${engine} ${driver.version}`).join(', ')}; a block every ${intervalMs} ms`)
+  })
+
+  afterEach(async ({ task }) => {
+    if (task.result?.state !== 'fail') return
+    const folder = join(root, 'test-results', 'browsers', `${task.suite?.name} ${task.name}`.replaceAll(/\W+/g, '-'))
+    await mkdir(folder, { recursive: true })
+    await writeFile(join(folder, 'server.log'), room.server.output())
+    await Promise.all(room.tabs.map(tab => tab.dump(folder)))
+    console.log(`Logs and screenshots of the failure: ${folder}`)
+  })
+
+  afterAll(async () => {
+    await Promise.allSettled(room.tabs.map(tab => tab.driver.close()))
+    await proxy?.stop()
+    await room.server?.stop()
+  })
+
+  return room
+}

@@ -1,0 +1,58 @@
+/** Screenshots and contact sheets for `npm run test:browsers -- --screenshots`. */
+import { execFile } from 'node:child_process'
+import { mkdir, readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { browserProgram } from '../../../scripts/lib/browsers.mjs'
+import { ENGINES, PHONE, type Size } from './driver'
+import { waitForStableLayout } from './layout'
+import type { Tab } from './tab'
+
+/** A long screen is captured one viewport at a time, up to this many. */
+const MAX_PAGES = 3
+/** A sheet has one column per engine. Phone screenshots are narrow, so two sets share a row. */
+const SHEETS = {
+  laptop: { tile: '3x4', geometry: '660x+4+4' },
+  phone: { tile: '6x2', geometry: '325x+4+4' }
+}
+
+/** Saves the whole screen in the light theme, and its top in the dark theme. */
+export async function takeScreenshots(tab: Tab, folder: string, screen: string, size: Size): Promise<void> {
+  await mkdir(folder, { recursive: true })
+  const take = async (theme: string, page: number) => {
+    await tab.run(
+      (name, top) => {
+        document.documentElement.dataset.theme = name
+        scrollTo({ top, behavior: 'instant' })
+        document.body.getBoundingClientRect()
+        for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()
+      },
+      theme,
+      // The pages overlap, because the header and the phone's navigation cover part of each.
+      page * size.height * 0.8
+    )
+    await waitForStableLayout(tab)
+    await tab.driver.screenshot(join(folder, `${size === PHONE ? 'phone' : 'laptop'}-${theme}-${screen}.${page + 1}.${tab.engine}.png`))
+  }
+  await take('dark', 0)
+  const height = await tab.run(() => (document.querySelector('dialog[open]') ? innerHeight : document.documentElement.scrollHeight))
+  const pages = Math.min(MAX_PAGES, Math.round(height / size.height + 0.3))
+  for (let page = pages - 1; page >= 0; page--) await take('light', page)
+}
+
+/** Puts the engines' screenshots of each screen side by side, in `<folder>/sheets`. */
+export async function makeContactSheets(folder: string): Promise<void> {
+  const files = await readdir(folder)
+  await mkdir(join(folder, 'sheets'), { recursive: true })
+  for (const [device, { tile, geometry }] of Object.entries(SHEETS)) {
+    for (const prefix of [`${device}-light`, `${device}-dark`]) {
+      const views = new Set(files.filter(file => file.startsWith(prefix)).map(file => file.replace(/\.\w+\.png$/, '')))
+      // "null:" leaves a cell empty.
+      const cells = [...views].sort().flatMap(view => ENGINES.map(engine => `${view}.${engine}.png`).map(file => (files.includes(file) ? file : 'null:')))
+      if (cells.length === 0) continue
+      const options = ['-background', '#999', '-tile', tile, '-geometry', geometry, '-quality', '85']
+      await promisify(execFile)(browserProgram('montage'), ['-label', '%t', ...cells, ...options, `sheets/${prefix}-%02d.jpg`], { cwd: folder })
+    }
+  }
+  console.log(`Contact sheets: ${join(folder, 'sheets')}`)
+}

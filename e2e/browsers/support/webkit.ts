@@ -1,0 +1,116 @@
+/** WebKitGTK's MiniBrowser on a virtual X display, through WebKitWebDriver and Selenium. */
+import { execFile, spawn, type ChildProcess } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { Builder, type WebDriver } from 'selenium-webdriver'
+import { browserProgram } from '../../../scripts/lib/browsers.mjs'
+import { probePort } from '../../support/server'
+import { patience, waitFor, withinMs } from '../../support/wait'
+import { COMMAND_MS, LAPTOP, type Driver, type Size } from './driver'
+
+/**
+ * Screen pixels per CSS pixel. MiniBrowser's toolbar keeps its window wider than a phone, but
+ * WebKitGTK zooms pages by the display's resolution, and the toolbar's icons do not grow with it.
+ */
+const ZOOM = 1.25
+const DEFAULT_DPI = 96
+/** Wide enough that the X pointer, which rests in the middle, does not hover over the window. */
+const SCREEN = '3300x1200x24'
+
+/** Adds a deadline: WebKitWebDriver sometimes never answers. */
+const command = <T>(answer: Promise<T>): Promise<T> => withinMs(patience(COMMAND_MS), answer)
+
+async function viewportOf(session: WebDriver): Promise<Size> {
+  return command(session.executeScript<Size>('return { width: innerWidth, height: innerHeight }'))
+}
+
+/** WebDriver sizes the window, toolbar included, so this corrects it until the viewport fits. */
+async function resize(session: WebDriver, wanted: Size): Promise<void> {
+  const window = session.manage().window()
+  const adjust = async () => {
+    const [outer, inner] = [await window.getRect(), await viewportOf(session)]
+    if (inner.width !== wanted.width || inner.height !== wanted.height) {
+      const toolbar = outer.height - Math.ceil(inner.height * ZOOM)
+      await window.setRect({ x: 0, y: 0, width: Math.ceil(wanted.width * ZOOM), height: Math.ceil(wanted.height * ZOOM) + toolbar })
+    }
+    return inner
+  }
+  await waitFor(`a viewport of ${wanted.width} × ${wanted.height}`, adjust, size => size.width === wanted.width && size.height === wanted.height, COMMAND_MS)
+}
+
+/** Captures the X display: WebDriver's own screenshot may never return on a page that is still. */
+async function screenshot(session: WebDriver, display: string, file: string): Promise<void> {
+  const [outer, inner] = [await command(session.manage().window().getRect()), await viewportOf(session)]
+  const height = Math.ceil(inner.height * ZOOM)
+  const area = `${outer.width}x${height}+${outer.x}+${outer.y + outer.height - height}`
+  const size = `${inner.width}x${inner.height}!`
+  await promisify(execFile)(browserProgram('import'), ['-silent', '-window', 'root', '-crop', area, '+repage', '-resize', size, file], {
+    env: { ...process.env, DISPLAY: display }
+  })
+}
+
+export async function launchWebKit(proxyPort: number): Promise<Driver> {
+  const home = await mkdtemp(join(tmpdir(), 'quorumble-webkit-'))
+  // They stay in this process group, so an interrupted run ends them too.
+  const children: ChildProcess[] = []
+  const cleanUp = async () => {
+    // MiniBrowser exits when its display does.
+    for (const child of children) child.kill()
+    await rm(home, { recursive: true, force: true, maxRetries: 10 })
+  }
+  try {
+    const xvfb = spawn(browserProgram('xvfb'), ['-displayfd', '1', '-screen', '0', SCREEN, '-dpi', String(DEFAULT_DPI), '-nolisten', 'tcp'], {
+      stdio: ['ignore', 'pipe', 'ignore']
+    })
+    children.push(xvfb)
+    const display = `:${String(await command(once(xvfb.stdout!, 'data'))).trim()}`
+    const port = await probePort(0)
+    const env = {
+      ...process.env,
+      ...Object.fromEntries(['HOME', 'XDG_CACHE_HOME', 'XDG_CONFIG_HOME', 'XDG_DATA_HOME', 'XDG_RUNTIME_DIR'].map(name => [name, home])),
+      DISPLAY: display,
+      GDK_BACKEND: 'x11',
+      GDK_DPI_SCALE: String(ZOOM),
+      GSETTINGS_BACKEND: 'memory',
+      NO_AT_BRIDGE: '1',
+      // The display has no GPU.
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1'
+    }
+    children.push(spawn(browserProgram('webkit'), [`--port=${port}`], { env, stdio: 'ignore' }))
+    const url = `http://127.0.0.1:${port}`
+    await waitFor('WebKitWebDriver to listen', async () => (await fetch(`${url}/status`)).ok, Boolean, COMMAND_MS)
+    const capabilities = {
+      browserName: 'MiniBrowser',
+      // The standard `proxy` capability does not apply a SOCKS proxy to http addresses here.
+      'webkitgtk:browserOptions': { args: ['--automation', `--proxy=socks5://127.0.0.1:${proxyPort}`] },
+      timeouts: { script: Math.ceil(patience(COMMAND_MS)) }
+    }
+    const session = await command<WebDriver>(new Builder().disableEnvironmentOverrides().usingServer(url).withCapabilities(capabilities).build())
+    await resize(session, LAPTOP)
+    return {
+      version: String((await session.getCapabilities()).getBrowserVersion()),
+      goto: address => command(session.get(address)),
+      reload: () => command(session.navigate().refresh()),
+      evaluate: expression => command(session.executeScript<string>(`return ${expression}`)),
+      resize: size => resize(session, size),
+      click: (x, y) =>
+        command(
+          session
+            .actions()
+            .move({ x: Math.round(x * ZOOM), y: Math.round(y * ZOOM), duration: 0 })
+            .press()
+            .release()
+            .perform()
+        ),
+      type: keys => command(session.actions().sendKeys(keys).perform()),
+      screenshot: file => screenshot(session, display, file),
+      close: () => command(session.quit()).finally(cleanUp)
+    }
+  } catch (error) {
+    await cleanUp()
+    throw error
+  }
+}
