@@ -18,7 +18,7 @@ const SECTIONS: readonly Section[] = [
       'src/platform/browser/identitySlots.ts MAX_SLOTS',
       'src/platform/libp2p/limits.ts TARGET_LINKS MAX_LINKS',
       'src/core/limits.ts MAX_VALIDATORS MAX_AGENTS MAX_NAME_BYTES MAX_TENTATIVE_HEIGHTS',
-      'src/node/rest/standingOrder.ts SILENCE_MS',
+      'src/node/recovery/coordinator.ts SILENCE_SLOTS',
       'src/node/classroom/classDesk.ts MAX_PUPILS',
       'headless/options.ts BLOCK_INTERVAL_MS.min BLOCK_INTERVAL_MS.max',
       'src/core/taste/judge.ts MAX_TASTE_SLOTS'

@@ -83,6 +83,8 @@ export interface Status {
   quorum: { validators: number; weight: number; present: number; needed: number }
   /** While nothing becomes final: the time of the newest final block by this device's clock, milliseconds since 1970. Null: final blocks come, as far as this node can tell. */
   stalledSince: number | null
+  /** Set when the room has stalled and no automatic recovery has followed. */
+  paused: PauseView | null
   mempool: number
   /** A later state is being fetched instead of the blocks that led to it; null: not now. */
   syncing: SyncingView | null
@@ -96,6 +98,16 @@ export interface Status {
   at: number
   /** By how much the room's time, by which turns come, is ahead of that clock, milliseconds; 0: they agree. A light node knows it roughly, from a minute on. */
   roomAheadMs: number
+}
+
+/** A paused room resumes when enough validators return, or when its operator intervenes. */
+export interface PauseView {
+  /** When the round stalled, by this device's clock, in milliseconds since 1970. */
+  since: number
+  /** Validators that this node has not heard from. */
+  missing: { publicKey: Hex; name: string }[]
+  /** Linked peers that no final block has registered. */
+  newcomers: number
 }
 
 /** How far the fetching of a state is. */
@@ -127,6 +139,11 @@ export interface RoomRules {
   leakAfter: number | null
   /** R14: when people leave, the authority's node goes on by itself. */
   carriesOn: boolean
+  /**
+   * What the authority needs before it replaces the validator set by itself. Other nodes report the
+   * mode that the genesis allows, and the authority may use a stricter one.
+   */
+  recovery: 'none' | 'proven' | 'crash-safe'
   /** R10: a new pace begins at its next period, and a quicker one as soon as it is decided. */
   promptPace: boolean
   /** Whether allies for making blocks share rewards by the space that each has proved. */

@@ -13,7 +13,8 @@ import type { Mempool, MempoolLimits } from '../core/chain/mempool'
 import { decode } from '../core/codec'
 import { RankedRounds } from '../core/consensus/rankedRounds'
 import type { ConsensusAction, RankedRoundsOptions } from '../core/consensus/rankedRounds'
-import { restOfRows } from '../core/consensus/rest'
+import { recoveryModeOf } from '../core/consensus/recoveryMode'
+import type { RecoveryMode } from '../core/consensus/recoveryMode'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 import type { Signer } from '../core/crypto/ed25519'
 import { ECVRF } from '../core/crypto/vrfScheme'
@@ -54,8 +55,9 @@ import { renewRules } from './turns/renewRules'
 import { OwnPromises } from './blocks/promises'
 import type { ProofOfSync, SyncFacts } from './turns/proofOfSync'
 import { DamagedStore, restoreTree } from './disk/restore'
-import { OwnRest } from './rest/ownRest'
-import type { CareOptions, StandingOrder } from './rest/standingOrder'
+import { RecoveryCoordinator } from './recovery/coordinator'
+import type { RecoveryOptions } from './recovery/coordinator'
+import { OwnAbstention } from './recovery/ownAbstention'
 import { Snapshots } from './disk/snapshots'
 import { StateSync } from './peers/stateSync'
 import type { StateSyncProgress } from './peers/stateSync'
@@ -71,7 +73,7 @@ const MAX_PASSES = 1000
 /** Made once: most messages come to this. */
 const ACCEPTED: Effect = { type: 'verdict', verdict: 'accept', code: 'ok' }
 
-export interface NodeOptions extends CareOptions {
+export interface NodeOptions extends RecoveryOptions {
   genesis: Genesis
   signer: Signer
   /** Name to register under; null: do not register by itself. */
@@ -84,10 +86,9 @@ export interface NodeOptions extends CareOptions {
   role?: 'full' | 'archive'
   /** Encoded state headers of the disk, ascending: for light nodes. */
   stateHeaders?: readonly Uint8Array[]
-  /** For whoever may be the room's authority, and looks after it; left out: nobody does. */
-  standing?: typeof StandingOrder
   /** For the simulator: other rules in the place of the real ones, a cheaper random function, results shared by all nodes of the process. */
   rounds?: typeof RankedRounds
+  coordinator?: typeof RecoveryCoordinator
   rules?: Partial<Pick<ChainRules, 'familyOf' | 'vrf' | 'executions' | 'transactions'>>
   roll?: Roll
   /** Other bounds than the real ones, which the simulator seldom reaches. */
@@ -115,10 +116,11 @@ export class NodeCore {
   readonly #own: OwnTransactions
   readonly #space: SpaceShow
   readonly #promises: OwnPromises
-  readonly #rest: OwnRest
-  readonly #standing: StandingOrder | null
-  /** When people who leave, or have left, need this node's attention next. */
-  #restAt = 0
+  readonly #abstention: OwnAbstention
+  /** Only the room's authority has one. */
+  readonly #recovery: RecoveryCoordinator | null
+  /** When the abstention or the recovery needs its next tick. */
+  #recoveryAt = 0
   #wakeAt = Infinity
   readonly #snapshots: Snapshots
   readonly #stateSync: StateSync
@@ -165,8 +167,10 @@ export class NodeCore {
     this.#catchUp = new CatchUp(desk, this.#contact, this.#intake, this.#anchors, this.#stateSync)
     this.#finality = new Finality(desk, this.#anchors, stored)
     this.#promises = new OwnPromises(desk, this.#anchors, this.#intake, this.#finality, this.#turns, this.production)
-    this.#rest = new OwnRest(desk)
-    this.#standing = options.standing === undefined ? null : new options.standing(desk, this.#anchors, this.#rest, options)
+    const rows = stored?.votes ?? []
+    const Coordinator = options.coordinator ?? RecoveryCoordinator
+    this.#abstention = new OwnAbstention(desk)
+    this.#recovery = isAuthority(genesis, signer.publicKey) ? new Coordinator(desk, this.#anchors, this.#abstention, options, rows) : null
     this.#snapshots = new Snapshots(desk, options.role === 'full', stored)
     this.#critic = new Critic({
       tree: this.tree,
@@ -181,9 +185,8 @@ export class NodeCore {
       const certificate = decode(Certificate, bytes)
       if (certificate.ok) this.rounds.restoreCertificate(certificate.value)
     }
-    const rows = stored?.votes ?? []
     for (const row of rows) if (row.kind !== 'rest') this.#promises.restore(row)
-    this.#rest.restore(rows)
+    this.#abstention.restore(rows)
   }
 
   // ------------------------------------------------------------------------------------------------------------------ looking
@@ -264,9 +267,14 @@ export class NodeCore {
     return this.#own.leaving
   }
 
-  /** It has answered a call of the authority, and keeps silent until that has gone on (R13). */
+  /** This validator abstains and waits for the authority's checkpoint or release (R13). */
   get isCalled(): boolean {
-    return this.rounds.rest !== null && !this.leaving && !isAuthority(this.genesis, this.publicKey)
+    return this.#abstention.active !== null && !this.leaving && this.#recovery === null
+  }
+
+  /** Other nodes know the mode that the genesis allows. The authority may use a stricter one. */
+  get recoveryMode(): RecoveryMode {
+    return this.#recovery?.mode ?? recoveryModeOf(this.genesis, this.tree.final.state!.rulesVersion)
   }
 
   /** Registered weight of the round's set, and how much of it was heard from lately (this node included). */
@@ -373,15 +381,14 @@ export class NodeCore {
   }
 
   #submit(intent: Intent, now: number): Result<{ id: string }> {
-    if (intent.kind === 'leave' && this.#desk.knowsLeaving) this.#rest.leave()
-    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#rest.comeBack()
+    if (intent.kind === 'leave' && this.#desk.knowsLeaving) this.#abstention.leave()
+    if (intent.kind === 'heartbeat' || intent.kind === 'register') this.#abstention.isLeaving = false
     return intent.kind === 'reanchor' ? this.#anchors.submit(now) : this.#own.submit(intent, now)
   }
 
   #takeRest(row: VoteRow, outcome: VoteOutcome | null): void {
-    // An ended rest is written after the anchor that has ended it.
-    if (outcome?.ok === true && restOfRows([row]).rest === null) this.#anchors.tell()
-    this.#rest.takeStored(row, outcome)
+    this.#abstention.onStored(row, outcome)
+    this.#recovery?.onStored(row, outcome)
   }
 
   /** Proof of sync comes before the producer's own wishes. Whoever has to keep silent in the round takes no turn beyond it, so that the others see it missing. */
@@ -413,8 +420,8 @@ export class NodeCore {
       case 'opinion':
         return this.#takeOpinion(message.value)
       case 'rest':
-        this.#rest.hear(message.value)
-        this.#standing?.hear(message.value)
+        this.#abstention.receive(message.value)
+        this.#recovery?.receive(message.value)
         return null
     }
   }
@@ -427,7 +434,6 @@ export class NodeCore {
   #hearVote(vote: Vote, now: number): Failure | null {
     const failure = this.rounds.addVote(vote, now)
     if (failure === null || failure.code === 'duplicate') this.#desk.heard.set(hexOf(vote.voter), now)
-    this.#standing?.hearVote(vote)
     return failure
   }
 
@@ -548,10 +554,10 @@ export class NodeCore {
     this.#catchUp.takeEarly(now)
     this.#writeSnapshot(now)
     this.#contact.hearFirst(now)
-    this.#restAt = Math.min(this.#rest.pursue(now), this.#standing?.pursue(now) ?? Infinity)
+    this.#recoveryAt = Math.min(this.#abstention.tick(now), this.#recovery?.tick(now) ?? Infinity)
     if (!this.rounds.isDue(now)) {
       if (now >= this.#desk.touchAt) this.#touch(now, this.rounds.advance(now).wakeAt)
-      else if (this.#restAt < this.#wakeAt) this.#wake(this.#restAt)
+      else if (this.#recoveryAt < this.#wakeAt) this.#wake(this.#recoveryAt)
       return
     }
     let wakeAt = this.#advance(now)
@@ -594,7 +600,7 @@ export class NodeCore {
         this.#critic.noteCaught(action.first.voter)
         return this.#own.reportVotes(action.first, action.second)
       case 'restEnded':
-        return this.#rest.ended(action.rest)
+        return this.#abstention.recordEnd(action.rest)
       case 'leaked':
         return this.#desk.event({ kind: 'leaked', height: action.height, validators: action.set.weights.size })
       case 'finalised':
@@ -658,7 +664,7 @@ export class NodeCore {
       this.#contact.tellPresence(now)
     )
     const writeAt = this.#snapshots.busy || hasNext ? now : Infinity
-    this.#wake(Math.min(rulesAt, this.#desk.touchAt, this.sync.wakeAt, writeAt, this.#restAt))
+    this.#wake(Math.min(rulesAt, this.#desk.touchAt, this.sync.wakeAt, writeAt, this.#recoveryAt))
   }
 
   #wake(at: number): void {

@@ -24,7 +24,6 @@ import type { NodeOptions } from '../node/nodeCore'
 import type { Stored } from '../node/ports'
 import type { Opening } from '../node/disk/openCore'
 import { composed } from '../node/wishes/payloads'
-import { StandingOrder } from '../node/rest/standingOrder'
 
 /** Of the format of recordings. */
 const VERSION = 2
@@ -50,6 +49,7 @@ export function createRecorder(write: (line: string) => void, node = 0): (input:
           name: input.name,
           role: input.role,
           anchorAfterMs: input.anchorAfterMs,
+          recovery: input.recovery,
           renewsRules: input.renewsRules,
           personality: input.personality,
           stateHeaders: input.stateHeaders.map(toHex),
@@ -97,7 +97,7 @@ function fromPlain(value: unknown): unknown {
 
 // ---------------------------------------------------------------------------------------------------------------- playing
 
-export interface PlaybackOptions extends Omit<NodeOptions, 'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'renewsRules'> {
+export interface PlaybackOptions extends Omit<NodeOptions, 'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'recovery' | 'renewsRules'> {
   /** Of the recorded node. */
   signer: Signer
   /** Messages in a file pass through ingress's last door like any other. */
@@ -149,8 +149,8 @@ function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'ver
     role: step.role as NonNullable<NodeOptions['role']>,
     // Recordings of earlier releases have neither.
     anchorAfterMs: step.anchorAfterMs as NodeOptions['anchorAfterMs'],
+    recovery: step.recovery as NodeOptions['recovery'],
     renewsRules: step.renewsRules === true,
-    standing: StandingOrder,
     personality: step.personality as Personality,
     stateHeaders: (step.stateHeaders as string[]).map(header => fromHex(header)!)
   }

@@ -97,6 +97,7 @@ export interface Scenario {
   seed: number
   /** As NodeOptions has them. */
   anchorAfterMs?: number | null
+  recovery?: NodeOptions['recovery']
   renewsRules?: boolean
   /** Version of the rules; left out: the newest. Version 3 brings its epochs along. */
   rules?: number

@@ -11,7 +11,6 @@ import { Ingress } from '../node/peers/ingress'
 import type { Roll } from '../node/peers/roll'
 import type { RequestName } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
-import { StandingOrder } from '../node/rest/standingOrder'
 import type { BucketTable } from './bucketTable'
 import type { SimClock } from './clock'
 import { liarOf } from './liars/createLiar'
@@ -96,7 +95,7 @@ export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
 }
 
 function openCore(
-  { scenario: { anchorAfterMs, renewsRules, taste, mutant, visitors }, rules, roll }: NodeFrame,
+  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors }, rules, roll }: NodeFrame,
   index: number,
   signer: Signer,
   store: SimStore,
@@ -119,8 +118,8 @@ function openCore(
       roll,
       limits: mutant?.limits,
       anchorAfterMs,
-      renewsRules,
-      standing: StandingOrder
+      recovery,
+      renewsRules
     },
     store.load(),
     now

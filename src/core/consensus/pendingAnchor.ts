@@ -29,9 +29,9 @@ export class PendingAnchor {
    * R15: whether this branch above the final block carries the anchor. Votes do not say by which set
    * they are meant: whoever follows the branch has met the anchor before it can count them by an old one.
    */
-  isOn(branch: readonly BlockEntry[]): boolean {
+  isOn(branch: () => readonly BlockEntry[]): boolean {
     const anchor = this.#anchor
-    return anchor === null || branch.some(anchor.isIn)
+    return anchor === null || branch().some(anchor.isIn)
   }
 
   /** The sets that a new final block decides: those of its state, or the anchor's in place of each. */

@@ -14,7 +14,7 @@
  *
  *     R1 compare      R3 #notarise       R5 #finalise   R8  tasteOf
  *     R2 #propose     R4 #enterNewest    R6 #store      R12 #leakOut
- *     R13 beginRest   R15 #mayMakeFinal  R16 #hasProposed
+ *     R13 beginRest   R15 followsAnchor  R16 #hasProposed
  *
  * R9 is `setAt` of KnownRounds, R10 a part of `timeOf`, and R11 follows from the others. R7 is about
  * asking peers and R14 about people who have left, which is the node's business.
@@ -30,7 +30,7 @@ import { childrenOf, countsFrom, familyAt } from './forkChoice'
 import { KnownRounds } from './knownRounds'
 import { missingBodies } from './missingBodies'
 import { fadedTaste, grownSlot } from './pace'
-import { restsAt } from './rest'
+import { silences } from './rest'
 import type { Rest } from './rest'
 import type { RoundRecord } from './roundRecord'
 import { disqualify, disqualifyTwins, hasPromisedTwin, isDisqualified } from './twins'
@@ -180,8 +180,10 @@ export class RankedRounds extends KnownRounds {
    * @param until an anchor of this height or above ends it
    */
   beginRest(until: number): Rest {
-    const old = restsAt(this.#rest, this.#round + 1, this.tree.rules.genesis) ? this.#rest : null
-    const rest = { from: old?.from ?? this.#firstUnsigned(), until: Math.max(until, old?.until ?? 0) }
+    const { genesis } = this.tree.rules
+    const old = silences(this.#rest, this.#round, genesis) ? this.#rest : null
+    const from = old !== null && silences(old, this.#round + 1, genesis) ? old.from : this.#firstUnsigned()
+    const rest = { from, until: Math.max(until, old?.until ?? 0) }
     this.restFrom(rest)
     return rest
   }
@@ -202,7 +204,7 @@ export class RankedRounds extends KnownRounds {
   }
 
   #mayVote(height: number): boolean {
-    return this.isValidator(height) && !this.leak.hasClosed(height) && !restsAt(this.#rest, height, this.tree.rules.genesis)
+    return this.isValidator(height) && !this.leak.hasClosed(height) && !silences(this.#rest, height, this.tree.rules.genesis)
   }
 
   // ------------------------------------------------------------------------------ when rules are asked
@@ -421,7 +423,7 @@ export class RankedRounds extends KnownRounds {
     let best: BlockEntry | null = null
     for (const entry of this.#ranked(record)) {
       if (best !== null && this.compare(best, entry) < 0 && !this.#votesByArrival(familyAt(this.tree, entry))) break
-      if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry)) continue
+      if (entry.invalid !== null || entry.transactions === null || isDisqualified(record, entry) || !this.followsAnchor(entry)) continue
       if (!this.#hasCome(this.timeOf(entry, this.tree.get(entry.parent)!), now)) continue
       if (this.tree.stateOf(entry) === null) continue
       if (hasPromisedTwin(this.tree, record, entry)) {
@@ -452,8 +454,8 @@ export class RankedRounds extends KnownRounds {
       if (entry.invalid !== null || isDisqualified(record, entry)) continue
       // One that is dated far ahead keeps nobody from the next.
       if (!this.#hasCome(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
-      if (entry.transactions !== null) return
-      record.wanted.add(entry.hash)
+      if (entry.transactions === null) record.wanted.add(entry.hash)
+      else if (this.followsAnchor(entry)) return
     }
   }
 
@@ -506,7 +508,7 @@ export class RankedRounds extends KnownRounds {
   #finalise(record: RoundRecord, winner: BlockEntry): void {
     const { height } = record
     if (height <= this.tree.final.height || !this.#mayVote(height)) return
-    if (record.finalisePromise !== null || !this.mayFinalise(record, winner.hash) || !this.#mayMakeFinal(winner)) return
+    if (record.finalisePromise !== null || !this.mayFinalise(record, winner.hash) || !this.followsAnchor(winner)) return
     record.finalisePromise = winner.hash
     this.#store('finalise', winner)
   }
@@ -516,9 +518,9 @@ export class RankedRounds extends KnownRounds {
     return [...record.promised].every(hash => hash === winner)
   }
 
-  /** R15: only blocks whose branch carries the anchor that this node has taken. */
-  #mayMakeFinal(winner: BlockEntry): boolean {
-    return !this.#knowsLeaving || this.pendingAnchor.isOn(this.tree.path(this.tree.final, winner))
+  /** R15: after a checkpoint, a validator votes only for blocks whose branch carries it. */
+  protected followsAnchor(entry: BlockEntry): boolean {
+    return !this.#knowsLeaving || this.pendingAnchor.isOn(() => this.tree.path(this.tree.final, entry))
   }
 
   /** R5, second half: a quorum of finalisations makes a block final, with all before it. */

@@ -1,13 +1,12 @@
 /** The core of a full node, with the chain that its disk holds. */
+import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import { createSigner } from '../../core/crypto/ed25519'
 import type { FastSign } from '../../core/crypto/ed25519'
 import { decodeGenesis } from '../../core/genesis'
-import { isAuthority } from '../../core/state/rule'
 import { defaultPersonality } from '../../core/taste/personalities'
 import type { Personality } from '../../core/taste/personalities'
 import { NodeCore } from '../nodeCore'
 import type { Identity, NodeStore, Stored } from '../ports'
-import { StandingOrder } from '../rest/standingOrder'
 import { keptChain, letGo } from './keptChain'
 import type { KeptChain } from './keptChain'
 
@@ -22,6 +21,7 @@ export interface CoreOptions {
   personality?: Personality
   /** As NodeOptions has them. */
   anchorAfterMs?: number | null
+  recovery?: RecoveryMode
   renewsRules?: boolean
 }
 
@@ -34,6 +34,7 @@ export interface Opening {
   personality: Personality
   role: CoreOptions['role']
   anchorAfterMs: number | null | undefined
+  recovery: RecoveryMode | undefined
   renewsRules: boolean
   /** Encoded. */
   stateHeaders: readonly Uint8Array[]
@@ -47,7 +48,7 @@ export interface Opening {
  * @param read what the store holds, where the start has read it for the genesis
  */
 export async function openCore(
-  { store, identity, genesis, role, fastSign, personality: wanted, anchorAfterMs, renewsRules = false }: CoreOptions,
+  { store, identity, genesis, role, fastSign, personality: wanted, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,
   now: number,
   say: (text: string) => void,
   read?: KeptChain
@@ -57,9 +58,8 @@ export async function openCore(
   const signer = createSigner(identity.secretKey, fastSign)
   const { name } = identity
   const personality = wanted ?? defaultPersonality(signer.publicKey)
-  const standing = isAuthority(decoded.value, signer.publicKey) ? StandingOrder : undefined
   const open = ({ stored, stateHeaders }: KeptChain) =>
-    NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, renewsRules, standing }, stored, now)
+    NodeCore.open({ genesis: decoded.value, signer, name, personality, role, stateHeaders, anchorAfterMs, recovery, renewsRules }, stored, now)
   let kept = read ?? (await keptChain(store, say))
   if (kept.stored === null) await store.init(genesis)
   let opened = open(kept)
@@ -69,5 +69,5 @@ export async function openCore(
     opened = open(kept)
   }
   if (!opened.ok) throw new Error(opened.detail)
-  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, renewsRules, ...kept } }
+  return { core: opened.value, opening: { type: 'open', genesis, name, personality, role, anchorAfterMs, recovery, renewsRules, ...kept } }
 }

@@ -69,6 +69,7 @@ export function lightStatus(core: LightCore, around: Omit<Surroundings, 'storeSo
     seat: { registeredAt: core.own?.record?.registeredAt ?? null, votesFrom: null, members: set.weights.size, membersNeeded: genesis.minCommittee },
     quorum: { validators: set.weights.size, weight: set.total, present: presentWeight(core, around.peers.length), needed: quorumWeight(set.total) },
     stalledSince: core.stalledSince,
+    paused: null,
     mempool: core.account.waiting.length,
     version: around.version,
     at: now,

@@ -18,7 +18,6 @@ import type { CoreEvent, Effect, Input, Intent, RequestName } from '../messages'
 import { NodeCore } from '../nodeCore'
 import type { LoadedSnapshot, Stored, StoredBlock, StoredCertificate } from '../ports'
 import { rangeReply } from '../peers/serveRange'
-import { StandingOrder } from '../rest/standingOrder'
 
 const LATENCY_MS = 20
 
@@ -99,7 +98,7 @@ export class NodeTable {
   open(node: number, stored: Stored | null, name: string | null = null): void {
     const personality = this.setup.personality?.(node)
     const opened = NodeCore.open(
-      { genesis: this.network.genesis, signer: remembering(signerAt(node)), name, personality, standing: StandingOrder, rules: { vrf: REMEMBERED_VRF } },
+      { genesis: this.network.genesis, signer: remembering(signerAt(node)), name, personality, rules: { vrf: REMEMBERED_VRF } },
       stored,
       this.now
     )

@@ -17,7 +17,7 @@ const REASONS = {
   'no-quorum': (present: number, weight: number, needed: number) =>
     `${present} of ${weight} votes are here, ${needed} are needed. New blocks are tentative until enough are back.`,
   called: (authority: string) =>
-    `Nothing becomes final until ${authority} is back: it had just asked who is here, and whoever has answered keeps silent until it goes on.`,
+    `Nothing becomes final until ${authority} is back: validators here have promised it not to vote, and only it can end that promise.`,
   left: 'This agent has left. Rejoin on the Node screen.',
   resting: 'This agent says that it is away or under repair, and takes no part. Set it active again on the Node screen.',
   penalised: 'This agent signed twice for one place and lost its seat. Make a new agent on the Node screen.',

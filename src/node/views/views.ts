@@ -4,6 +4,7 @@
  */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
+import { recoveryModeOf } from '../../core/consensus/recoveryMode'
 import { epochOf, MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import { FAMILIES, parametersOf } from '../../core/families/registry'
 import { isNobody } from '../../core/genesis'
@@ -12,7 +13,7 @@ import { AGENT_ACTIVE, AGENT_INACTIVE, AGENT_INVITED, AGENT_LEFT, AGENT_MAINTENA
 import type { AgentRecord, ChainConfig, Genesis } from '../../core/schema'
 import { agentIdOf } from '../../core/signing'
 import { mayRegister } from '../../core/state/rule'
-import { LEAVING_RULES, PACE_RULES, SHARE_RULES } from '../../core/state/version'
+import { PACE_RULES, SHARE_RULES } from '../../core/state/version'
 import { isAlive, quorumWeight } from '../../core/state/worldState'
 import type { WorldState } from '../../core/state/worldState'
 import type {
@@ -34,6 +35,7 @@ import type {
 } from '../../bridge/views'
 import { acceptanceOf } from './blockStatus'
 import { gateReason, isInPool } from './miningView'
+import { pauseView } from './pauseView'
 import { reasonOf } from './reasons'
 import type { NodeCore } from '../nodeCore'
 
@@ -121,6 +123,7 @@ export function statusView(core: NodeCore, around: Surroundings, at: number): St
     seat: seatView(core),
     quorum: { validators, weight, present, needed: quorumWeight(weight) },
     stalledSince: core.stalled ? final.header.timestamp - (now - at) : null,
+    paused: pauseView(core, at, publicKey => nameOf(core, publicKey)),
     mempool: core.mempool.size,
     syncing: syncingView(core, now),
     parted: null,
@@ -149,7 +152,7 @@ export function modeName({ family, mode }: ChainConfig): string {
 }
 
 /** What the genesis says of the room. @param version of the rules in force @param nameOf of a public key */
-export function roomOf(genesis: Genesis, version: number, self: Uint8Array, nameOf: (publicKey: Uint8Array) => string) {
+export function roomOf(genesis: Genesis, version: number, self: Uint8Array, nameOf: (publicKey: Uint8Array) => string, recovery = recoveryModeOf(genesis, version)) {
   const { authority, leakAfter, membership, name } = genesis
   return {
     name: nameFromBytes(name) ?? '',
@@ -157,7 +160,8 @@ export function roomOf(genesis: Genesis, version: number, self: Uint8Array, name
     membership: MEMBERSHIP_NAMES[membership] ?? 'open',
     authority: isNobody(authority) ? null : { publicKey: toHex(authority), name: nameOf(authority), mine: equalBytes(authority, self) },
     leakAfter: leakAfter === 0 ? null : leakAfter,
-    carriesOn: version >= LEAVING_RULES && !isNobody(authority),
+    carriesOn: recovery !== 'none',
+    recovery,
     promptPace: version >= PACE_RULES,
     pools: version >= SHARE_RULES,
     terms: roomTerms(genesis)
@@ -168,7 +172,7 @@ function roomRules(core: NodeCore): RoomRules {
   const state = core.head().state ?? core.tree.final.state!
   const change = state.scheduled
   return {
-    ...roomOf(core.genesis, state.rulesVersion, core.publicKey, publicKey => nameOf(core, publicKey)),
+    ...roomOf(core.genesis, state.rulesVersion, core.publicKey, publicKey => nameOf(core, publicKey), core.recoveryMode),
     scheduled:
       change === null
         ? null

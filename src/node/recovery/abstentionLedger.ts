@@ -1,0 +1,44 @@
+/** The abstentions (R13) that the authority has received, and which of them it may rely on. */
+import { GOODBYE, restsAt } from '../../core/consensus/rest'
+import type { Rest } from '../../core/consensus/rest'
+import { lastVoteHeight } from '../../core/consensus/validatorSet'
+import type { Genesis } from '../../core/schema'
+
+/** Validators are keyed by their public key in hex. */
+export class AbstentionLedger {
+  readonly #abstentions = new Map<string, Rest>()
+  /** The first height of each validator's newest released goodbye. */
+  readonly #released = new Map<string, number>()
+
+  /** @param releasedUpTo goodbyes that expire by this height may have been released before a restart */
+  constructor(
+    readonly genesis: Genesis,
+    readonly releasedUpTo: number
+  ) {}
+
+  /** @returns false for a goodbye that may have been released, since it could be a late copy */
+  add(validator: string, abstention: Rest): boolean {
+    const { from, until } = abstention
+    if (until === GOODBYE && (from <= (this.#released.get(validator) ?? 0) || lastVoteHeight(from, this.genesis) <= this.releasedUpTo)) return false
+    this.#abstentions.set(validator, abstention)
+    return true
+  }
+
+  release(validator: string, from: number): void {
+    this.#abstentions.delete(validator)
+    this.#released.set(validator, Math.max(from, this.#released.get(validator) ?? 0))
+  }
+
+  get(validator: string, round: number): Rest | null {
+    const abstention = this.#abstentions.get(validator) ?? null
+    return this.covers(abstention, round) ? abstention : null
+  }
+
+  /**
+   * Whether an abstention rules out a finalisation in this round and a notarisation in the next.
+   * Every earlier checkpoint is below the round, so none of them has ended it.
+   */
+  covers(abstention: Rest | null, round: number): boolean {
+    return abstention !== null && abstention.from <= round && abstention.until >= round && restsAt(abstention, round + 1, this.genesis)
+  }
+}

@@ -1,0 +1,221 @@
+/**
+ * R14: when a round is stuck, the authority calls on the validators to abstain. Once enough of them
+ * do, the old sets can finalise nothing more, and it signs a checkpoint that names a new set.
+ * Timeouts decide when it tries. Only the abstentions decide whether it is safe.
+ */
+import { hexOf, toHex } from '../../core/bytes'
+import type { BlockEntry } from '../../core/chain/blockTree'
+import { blocksQuorum, recoveryModeOf } from '../../core/consensus/recoveryMode'
+import type { RecoveryMode } from '../../core/consensus/recoveryMode'
+import { GOODBYE, restOfRows } from '../../core/consensus/rest'
+import { lastVoteHeight } from '../../core/consensus/validatorSet'
+import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
+import { REST_BEGINS, REST_CALL, REST_OVER, REST_RETURNS } from '../../core/schema'
+import type { Rest as RestMessage } from '../../core/schema'
+import { isQuorum } from '../../core/state/worldState'
+import type { ValidatorSet } from '../../core/state/worldState'
+import { MAX_TASTE_SLOTS } from '../../core/taste/judge'
+import type { Anchors } from '../blocks/anchors'
+import type { Desk } from '../desk'
+import { AbstentionLedger } from './abstentionLedger'
+import { ForcedRestartTimer } from './forcedRestartTimer'
+import { publishRest } from './ownAbstention'
+import type { OwnAbstention } from './ownAbstention'
+
+/** A round is overdue this many slots after its start, which gives a reloading tab time to return. */
+const OVERDUE_SLOTS = 2
+/** A validator is missing after this many silent slots, in which it sends its presence three times. */
+export const SILENCE_SLOTS = 7
+/** How often an overdue round is examined. */
+const POLL_MS = 250
+
+export interface RecoveryOptions {
+  /** Makes automatic recovery stricter than the genesis allows. */
+  recovery?: RecoveryMode
+  /** Forces a restart without proof after this long. Off by default, because it can fork the chain. */
+  anchorAfterMs?: number | null
+  /** Upgrades a network with older rules when the authority is its only validator. */
+  renewsRules?: boolean
+}
+
+export class RecoveryCoordinator {
+  protected readonly ledger: AbstentionLedger
+  readonly #forcedRestart: ForcedRestartTimer
+  /** The call in progress. `idle` validators had not voted although their time was long past. */
+  #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
+  /** Silence counts from the node's start or from the end of its sleep. */
+  #awakeSince: number
+  #tickedAt: number
+  #due = { round: 0, at: 0 }
+  /** The highest abstention row in the database. A restart will distrust goodbyes up to here. */
+  #storedUpTo: number
+  /** Serial of the row that was written after the unpublished checkpoint, and so proves that it is stored. */
+  #marker: number | null = null
+
+  constructor(
+    readonly desk: Desk,
+    readonly anchors: Anchors,
+    readonly own: OwnAbstention,
+    readonly options: RecoveryOptions,
+    rows: readonly VoteRow[]
+  ) {
+    this.#awakeSince = this.#tickedAt = desk.now
+    this.#storedUpTo = Math.max(0, ...rows.filter(row => row.kind === 'rest').map(row => row.height))
+    this.ledger = new AbstentionLedger(desk.genesis, this.#storedUpTo)
+    this.#forcedRestart = new ForcedRestartTimer(desk, options.anchorAfterMs ?? Infinity)
+  }
+
+  get mode(): RecoveryMode {
+    return recoveryModeOf(this.desk.genesis, this.desk.tree.final.state!.rulesVersion, this.options.recovery)
+  }
+
+  /** The configured slot. Unlike the round's slot, it does not grow during a stall. */
+  get #slotMs(): number {
+    return this.desk.tree.final.state!.config.slotMs
+  }
+
+  receive({ what, signer, height: from, until, number }: RestMessage): void {
+    const { desk } = this
+    const validator = hexOf(signer)
+    this.#due.at = 0
+    if (what === REST_BEGINS && this.ledger.add(validator, { from, until }) && until === GOODBYE) desk.heard.set(validator, -Infinity)
+    if (what !== REST_RETURNS || until !== GOODBYE || from > desk.rounds.round + 1) return
+    this.ledger.release(validator, from)
+    // The release must survive a restart before it is sent. The validator repeats its request.
+    if (lastVoteHeight(from, desk.genesis) > this.#storedUpTo) this.own.storeMarker(from)
+    else publishRest(desk, { what: REST_OVER, height: from, until: this.anchors.newestHeight, number, about: signer })
+  }
+
+  onStored(row: VoteRow, outcome: VoteOutcome | null): void {
+    const isMarker = restOfRows([row]).serial === this.#marker
+    if (isMarker) this.#marker = null
+    if (outcome?.ok !== true) return
+    this.#due.at = 0
+    this.#storedUpTo = Math.max(this.#storedUpTo, row.height)
+    if (isMarker) this.anchors.tell()
+  }
+
+  /** @returns when to call again */
+  tick(now: number): number {
+    const { rounds, tree, knowsLeaving } = this.desk
+    if (now - this.#tickedAt > SILENCE_SLOTS * this.#slotMs) this.#awakeSince = now
+    this.#tickedAt = now
+    if (this.anchors.isUnsaid) return this.#persistCheckpoint(now)
+    if (this.own.isLeaving || tree.final.height === 0 || !(knowsLeaving || this.#forcedRestart.isEnabled)) return Infinity
+    if (now >= this.#due.at || rounds.round !== this.#due.round) this.#due = { round: rounds.round, at: this.#examineRound(now) }
+    return this.#due.at
+  }
+
+  /** An authority that forgot a published checkpoint in a crash could sign a conflicting one. */
+  #persistCheckpoint(now: number): number {
+    const { rounds } = this.desk
+    // The checkpoint's own write may still be among the pending actions.
+    if (this.#marker === null && rounds.isDue(now)) return now + 1
+    this.#marker ??= this.own.storeMarker(rounds.round)
+    return Infinity
+  }
+
+  #examineRound(now: number): number {
+    const { rounds, tree } = this.desk
+    const start = rounds.startOf(rounds.notarisedAt(rounds.round - 1)[0] ?? tree.final)
+    const overdueAt = Math.max(start + OVERDUE_SLOTS * this.#slotMs, this.#awakeSince + SILENCE_SLOTS * this.#slotMs)
+    const isStuck = now >= overdueAt && (this.#isLongStalled(now) || !this.#hasQuorum(now))
+    if (isStuck && this.#isEnough(validator => this.#abstains(validator) || this.#isPresent(validator, now))) this.#recover(now)
+    else this.#endCall()
+    if (this.#forcedRestart.hasExpired(now, isStuck, SILENCE_SLOTS * this.#slotMs)) this.#checkpoint(now, this.#target(now) ?? this.desk.head)
+    return this.anchors.isUnsaid ? now : Math.max(overdueAt, now + POLL_MS)
+  }
+
+  /** The round has stalled for longer than a validator's preferences can delay its vote (R8). */
+  #isLongStalled(now: number): boolean {
+    const { rounds } = this.desk
+    return now >= (rounds.stalledSince(now) ?? Infinity) + MAX_TASTE_SLOTS * rounds.slotMs
+  }
+
+  /** False also when R9 lets no set vote. The authority can end its own abstention, so it counts. */
+  #hasQuorum(now: number): boolean {
+    const { rounds } = this.desk
+    const set = rounds.setAt(rounds.round)
+    const canVote = (validator: string): boolean => this.#isPresent(validator, now) && this.ledger.get(validator, rounds.round) === null
+    return set !== null && isQuorum(weightOf(set, canVote), set.total)
+  }
+
+  #isPresent(validator: string, now: number): boolean {
+    return this.desk.isPresent(validator, now - SILENCE_SLOTS * this.#slotMs)
+  }
+
+  #hasVoted(validator: string): boolean {
+    const { rounds } = this.desk
+    return [...rounds.record(rounds.round).notarise.values()].some(votes => votes.has(validator))
+  }
+
+  #abstains(validator: string): boolean {
+    const { publicKey, rounds } = this.desk
+    return validator === hexOf(publicKey) ? this.ledger.covers(this.own.stored, rounds.round) : this.ledger.get(validator, rounds.round) !== null
+  }
+
+  /** Every set that could finalise in this round or notarise in the next. */
+  protected setsToBlock(): ValidatorSet[] {
+    const { rounds } = this.desk
+    return [...rounds.possibleSets(rounds.round), ...rounds.possibleSets(rounds.round + 1)]
+  }
+
+  #isEnough(counts: (validator: string) => boolean): boolean {
+    const sets = this.setsToBlock()
+    return sets.length > 0 && sets.every(set => blocksQuorum(this.mode, weightOf(set, counts), set.total))
+  }
+
+  #recover(now: number): void {
+    const { desk, own } = this
+    const { round } = desk.rounds
+    const target = this.#target(now)
+    // An answer cannot be revoked, so validators are called only when a checkpoint can follow at once.
+    if (target === null) return
+    const validators = [...(desk.rounds.setAt(round)?.weights.keys() ?? [])]
+    const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
+    const call = (this.#call ??= { startedAt: now, sentAt: -Infinity, isSent: false, idle: this.#isLongStalled(now) ? idle() : [] })
+    // The vote guard refuses the authority's own abstention if its database is an old copy, which
+    // may lack a checkpoint that it has signed.
+    const isReady = this.#abstains(hexOf(desk.publicKey))
+    if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
+      Object.assign(call, { sentAt: now, isSent: isReady })
+      if (isReady) publishRest(desk, { what: REST_CALL, height: round, until: round })
+      else own.begin(round)
+    }
+    if (!isReady) return
+    const silent = validators.filter(validator => !this.#abstains(validator))
+    const isAnswerExpected = now < call.startedAt + this.#slotMs && silent.some(validator => this.#isPresent(validator, now))
+    if (!isAnswerExpected && this.#isEnough(validator => this.#abstains(validator))) this.#checkpoint(now, target, [...silent, ...call.idle])
+  }
+
+  #endCall(): void {
+    this.#call = null
+    this.own.end()
+  }
+
+  /** The head of the tentative chain, or else the round's best block. Both extend a notarised parent. */
+  #target(now: number): BlockEntry | null {
+    const { rounds, tree, head } = this.desk
+    if (head.height >= rounds.round) return head
+    const parents = rounds.notarisedAt(rounds.round - 1).map(({ hash }) => hash)
+    const votes = (entry: BlockEntry): number => rounds.record(rounds.round).notarise.get(entry.hash)?.size ?? 0
+    const candidates = tree.at(rounds.round).filter(entry => parents.includes(entry.parent) && entry.header.timestamp <= now + this.#slotMs)
+    candidates.sort((a, b) => votes(b) - votes(a) || a.header.rank - b.header.rank || (a.hash < b.hash ? -1 : 1))
+    return candidates.find(entry => tree.stateOf(entry) !== null) ?? null
+  }
+
+  /** The new set is every agent that is present, except the `excluded`. */
+  #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
+    const { heard, knowsLeaving, publicKey } = this.desk
+    // Under older rules the authority continues alone, so that it can upgrade them (renewRules.ts).
+    const isMember = (agent: string): boolean => agent === toHex(publicKey) || (knowsLeaving && !excluded.includes(agent))
+    const without = new Set([...heard.roll.numbers.keys()].filter(agent => !isMember(agent) || !this.#isPresent(agent, now)))
+    if (this.anchors.submit(now, { target, without }).ok) this.#call = null
+  }
+}
+
+function weightOf({ weights }: ValidatorSet, counts: (validator: string) => boolean): number {
+  let sum = 0
+  for (const [validator, weight] of weights) if (counts(validator)) sum += weight
+  return sum
+}

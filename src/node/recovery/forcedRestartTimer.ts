@@ -1,0 +1,32 @@
+/** The timer behind `--anchor-after`, which restarts a stuck room without proof that it is safe. */
+import type { Desk } from '../desk'
+
+export class ForcedRestartTimer {
+  /** Since when the room has been stuck while this node was connected to it. */
+  #since: number | null = null
+  #peers = { count: 0, joinedAt: -Infinity }
+
+  constructor(
+    readonly desk: Desk,
+    readonly timeoutMs: number
+  ) {}
+
+  get isEnabled(): boolean {
+    return this.timeoutMs !== Infinity
+  }
+
+  /**
+   * Time counts only while a full node has completed the handshake: a node without one may itself
+   * be cut off. A peer that is ahead resets the timer until its claim is disproved, except by one
+   * block, which is never put to the test.
+   * @param listenMs how long a new peer gets to show that the room has moved on
+   */
+  hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {
+    const { peers, tree } = this.desk
+    if (peers.size > this.#peers.count) this.#peers.joinedAt = now
+    this.#peers.count = peers.size
+    const isCounting = isStuck && peers.all().some(peer => peer.publicKey !== null && !peer.light) && peers.furthest(tree.final.height) <= 1
+    this.#since = isCounting ? (this.#since ?? now) : null
+    return this.#since !== null && now >= this.#since + this.timeoutMs && now >= this.#peers.joinedAt + listenMs
+  }
+}

@@ -1,0 +1,25 @@
+import type { PauseView } from '../../bridge/views'
+import { fromHex } from '../../core/bytes'
+import type { NodeCore } from '../nodeCore'
+import { SILENCE_SLOTS } from '../recovery/coordinator'
+
+/** Slots after a stall within which an automatic recovery would have happened. */
+const RECOVERY_SLOTS = SILENCE_SLOTS + 2
+
+/** @param at this device's clock */
+export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8Array) => string): PauseView | null {
+  const { rounds, tree } = core
+  const now = core.roomTime(at)
+  const state = tree.final.state!
+  const stalledAt = core.stalled ? rounds.stalledSince(now) : null
+  const isCatchingUp = core.stateSync !== null || core.syncTarget > 0
+  const waitMs = core.recoveryMode === 'none' ? 0 : RECOVERY_SLOTS * state.config.slotMs
+  if (stalledAt === null || isCatchingUp || now < stalledAt + waitMs) return null
+  const silentSince = now - SILENCE_SLOTS * state.config.slotMs
+  const validators = [...(rounds.setAt(rounds.round) ?? state.currentSet).weights.keys()]
+  return {
+    since: core.ownTime(stalledAt),
+    missing: validators.filter(key => !core.isPresent(key, silentSince)).map(publicKey => ({ publicKey, name: nameOf(fromHex(publicKey)!) })),
+    newcomers: core.peers.all().filter(({ key }) => key !== null && state.agent(key) === null).length
+  }
+}

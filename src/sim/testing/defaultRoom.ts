@@ -1,0 +1,47 @@
+/** A simulated room with the genesis of `npm start`. Node 0 is the server and the authority. */
+import { createNodeFast, nodeFastSign } from '../../platform/crypto/nodeFast'
+import type { FaultPlan } from '../faultPlan'
+import { MODEL_VRF } from '../modelVrf'
+import { CALM, STANDARD } from '../scenario'
+import type { Scenario } from '../scenario'
+import { Simulation } from '../simulation'
+import type { SimObserver, SimPlatform } from '../simulation'
+
+/** The integers from `first` to `last`, inclusive. */
+export const range = (first: number, last: number): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
+
+/** A broken invariant throws from `pass`. Nodes other than the server are off until `join`. */
+export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = [], hands?: SimPlatform['hands']) {
+  const scenario = { ...STANDARD, ...CALM, seed: 1, nodes, visitors: true, clockOffsetMs: 20, transfersPerMinute: 0, socialPerMinute: 0, ...changes }
+  const checkpoints: number[] = []
+  const observer: SimObserver = {
+    event(node, event) {
+      if (node === 0 && event.kind === 'anchored') checkpoints.push(event.height)
+    }
+  }
+  const sim = new Simulation(scenario, { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, hands }, observer, plan)
+  const core = (node: number) => sim.nodes[node]!.core
+  const height = (node: number): number => core(node).tree.final.height
+  const pass = (seconds: number): void => sim.runUntil(sim.now + Math.round(seconds * 1000))
+  return {
+    sim,
+    observer,
+    checkpoints,
+    core,
+    height,
+    pass,
+    join: (visitors: readonly number[]): void => visitors.forEach(node => sim.restart(node)),
+    /** Blocks that the node finalises during so many seconds. */
+    growth(node: number, seconds: number): number {
+      const before = height(node)
+      pass(seconds)
+      return height(node) - before
+    },
+    /** Closes the tab as a user does: a goodbye, and a moment later the page is gone. */
+    leave(leavers: readonly number[], returnAfterMs: number | null = null): void {
+      for (const node of leavers) sim.submit(node, { kind: 'leave' })
+      pass(0.3)
+      for (const node of leavers) sim.crash(node, returnAfterMs, 'kept')
+    }
+  }
+}
