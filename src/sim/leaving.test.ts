@@ -67,13 +67,19 @@ describe.each(Object.entries(WAYS))('visitors who %s', (way, leave) => {
     expect(untilFinal(2)).toBeLessThan(8000)
   })
 
-  it('all at once leave one, too', () => {
-    const { simulation, pass, untilFinal } = openRoom(4, 4)
+  it(way === 'vanish' ? 'all at once pause the room until the operator forces a restart' : 'all at once leave one, too', () => {
+    const { simulation, final, pass, untilFinal } = openRoom(4, 4)
     pass(60_000)
     for (const node of [1, 2, 3, 4]) leave(simulation, node)
     pass(5000)
     simulation.restart(5)
-    expect(untilFinal(3)).toBeLessThan(way === 'vanish' ? 130_000 : 10_000)
+    if (way === 'vanish') {
+      const pausedAt = final()
+      pass(150_000)
+      expect(final()).toBe(pausedAt)
+      simulation.submit(0, { kind: 'reanchor' })
+    }
+    expect(untilFinal(3)).toBeLessThan(10_000)
   })
 })
 
@@ -106,7 +112,7 @@ it('P118: a server that is gone for good loses its seat, and then three of the f
   expect(tree.final.height).toBeGreaterThan(height + 3)
 })
 
-it('a room of the last release that its voters have left goes on with the next visitor, and takes the new rules', () => {
+it('with --anchor-after, a room of rules 3 that its voters have left restarts for the next visitor and upgrades its rules', () => {
   const simulation = new Simulation(
     {
       ...STANDARD,
@@ -131,7 +137,7 @@ it('a room of the last release that its voters have left goes on with the next v
   const stoodAt = core.tree.final.height
   expect(core.tree.final.state!.rulesVersion).toBe(STATE_VERSION)
   simulation.restart(4)
-  pass(20_000)
+  pass(50_000)
   expect(core.tree.final.height).toBeGreaterThan(stoodAt + 5)
   expect(core.tree.final.state!.rulesVersion).toBe(RULES_VERSION)
   // The visitor has a vote again, by the epochs of an old room.

@@ -97,7 +97,10 @@ function fromPlain(value: unknown): unknown {
 
 // ---------------------------------------------------------------------------------------------------------------- playing
 
-export interface PlaybackOptions extends Omit<NodeOptions, 'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'recovery' | 'renewsRules'> {
+export interface PlaybackOptions extends Omit<
+  NodeOptions,
+  'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'recovery' | 'renewsRules'
+> {
   /** Of the recorded node. */
   signer: Signer
   /** Messages in a file pass through ingress's last door like any other. */

@@ -152,7 +152,13 @@ export function modeName({ family, mode }: ChainConfig): string {
 }
 
 /** What the genesis says of the room. @param version of the rules in force @param nameOf of a public key */
-export function roomOf(genesis: Genesis, version: number, self: Uint8Array, nameOf: (publicKey: Uint8Array) => string, recovery = recoveryModeOf(genesis, version)) {
+export function roomOf(
+  genesis: Genesis,
+  version: number,
+  self: Uint8Array,
+  nameOf: (publicKey: Uint8Array) => string,
+  recovery = recoveryModeOf(genesis, version)
+) {
   const { authority, leakAfter, membership, name } = genesis
   return {
     name: nameFromBytes(name) ?? '',
