@@ -122,7 +122,7 @@ export interface StoredStateHeader {
 export interface FinalMark {
   height: number
   hash: string
-  /** The anchor above which it is final and that no final block carries yet (docs/PROTOCOL.md, "The authority goes on"): the transaction's bytes, hex. Without it a start would count votes by the old set. */
+  /** The anchor above which it is final and that no final block carries yet (docs/PROTOCOL.md, "Recovery"): the transaction's bytes, hex. Without it a start would count votes by the old set. */
   anchor?: string
 }
 

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** A room that loses more than a third of its set for good, and the authority's way out (docs/PROTOCOL "The authority goes on"). */
+/** A room that loses more than a third of its set for good, and the authority's way out (docs/PROTOCOL "Recovery"). */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import { STATE_VERSION } from '../core/state/version'

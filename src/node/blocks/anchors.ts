@@ -1,5 +1,5 @@
 /**
- * PROTOCOL "Without a quorum": the authority of the genesis, and nobody else, may declare a block final and name who validates after it. A node whose own final block is not
+ * PROTOCOL "Recovery": the authority of the genesis, and nobody else, may declare a block final and name who validates after it. A node whose own final block is not
  * below the anchored one refuses: what was final here stays.
  */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'

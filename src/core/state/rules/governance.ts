@@ -57,7 +57,7 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
 }
 
 /**
- * PROTOCOL "Without a quorum": the authority declares a block final and names the validators from there on. It stands in one of the next blocks on top of it, once, and
+ * PROTOCOL "Recovery": the authority declares a block final and names the validators from there on. It stands in one of the next blocks on top of it, once, and
  * so near that who catches up gets both in one answer.
  * Weak subjectivity: whoever trusts the authority's key trusts this.
  */
