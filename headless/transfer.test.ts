@@ -53,14 +53,16 @@ it('a node does not go over another room, whose key nobody is told to erase', as
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })
 
-it('a node that was stopped while a block was under way is told to start once more, if it votes alone', async () => {
-  const settled = await transfer(options('first', '--export', path('settled.file'), '--with-key'))
-  expect(settled).not.toContain('export once more')
+it('a node that was stopped in the middle of a block takes its votes along', async () => {
+  const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
   const store = await openStore(options('first'))
-  await store.castVote({ kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) }, [])
+  await store.castVote(row, [])
   await store.close()
-  expect(await transfer(options('first', '--export', path('open.file'), '--with-key'))).toContain('start it here, stop it, and export once more')
-  expect(await transfer(options('first', '--export', path('plain.file')))).not.toContain('export once more')
+  await transfer(options('first', '--export', path('open.file'), '--with-key'))
+  expect(await transfer(options('moved', '--import', path('open.file')))).not.toContain('--re-anchor')
+  const moved = await openStore(options('moved'))
+  expect((await moved.load())!.votes).toEqual([row])
+  await moved.close()
 })
 
 it('a file that is no node, however large, is refused before anything is put aside', async () => {

@@ -14,10 +14,6 @@ import type { ServerOptions } from './options'
 import { openStore } from './server'
 import { freshServerIdentity, sealRandom, unlockServerKey } from './serverKey'
 
-/** Elsewhere a key that votes alone would wait for itself. */
-const UNSETTLED =
-  '\nIt was stopped while a block was under way, and on another machine its key keeps silent at that one. If it has the only vote of its room, start it here, stop it, and export once more.'
-
 /** @returns what was done, in a sentence @throws StartError */
 export async function transfer(options: ServerOptions): Promise<string> {
   const { file, ...wish } = options.transfer!
@@ -40,10 +36,7 @@ export async function transfer(options: ServerOptions): Promise<string> {
 }
 
 async function exportTo(store: NodeStore, file: string, withKey: boolean, passphrase: string | null): Promise<string> {
-  const choice = keyChoice(withKey, passphrase)
-  const settled = await exportNode(store, choice, true)
-  const isUnsettled = !settled.ok && settled.code === 'unsettled'
-  const bytes = isUnsettled ? await exportNode(store, choice) : settled
+  const bytes = await exportNode(store, keyChoice(withKey, passphrase))
   if (!bytes.ok) throw new StartError(bytes.detail)
   // Whole or not at all, and safe on the disk before it is told.
   const part = `${file}.part`
@@ -63,7 +56,7 @@ async function exportTo(store: NodeStore, file: string, withKey: boolean, passph
     : passphrase === null
       ? 'with its key in the open: whoever holds the file is this agent'
       : 'with its key under the passphrase'
-  return `The node is in ${file} (${bytes.value.length} bytes), ${key}.${isUnsettled ? UNSETTLED : ''}`
+  return `The node is in ${file} (${bytes.value.length} bytes), ${key}.${withKey ? await closedHeightsNote(store) : ''}`
 }
 
 function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
@@ -91,5 +84,15 @@ async function takeIn(store: NodeStore, contents: NodeContents, { dataDirectory,
     throw new StartError(`${dataDirectory} holds another room, and its key. Choose another folder with --data, or add --new-network to put that room aside.`)
   })
   const identity = await keepNode(store, contents, freshServerIdentity, key => (sealed ? sealKey(key, passphrase!, sealRandom()) : null))
-  return `The node is here, up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to go on.`
+  return `The node is here, up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to continue.${await closedHeightsNote(store)}`
+}
+
+async function closedHeightsNote(store: NodeStore): Promise<string> {
+  const [closedUpTo, finalHeight] = [await store.closedUpTo(), (await store.load())!.final.height]
+  if (closedUpTo <= finalHeight) return ''
+  return (
+    `\nThe key may have signed blocks up to height ${closedUpTo} that are missing here, so it will not vote until the chain has passed that height. ` +
+    'If the room has no quorum without it, for example because it is the only validator, start the server once with --re-anchor. ' +
+    `Stop every other copy of this node first: blocks finalised elsewhere after height ${finalHeight} would be lost, and the key could be penalised for equivocation.`
+  )
 }

@@ -255,6 +255,10 @@ export interface NodeStore {
   replaceIdentity(identity: Identity, mark: PromiseMark, sealed?: SealedKey | null): Promise<void>
   /** What was ever promised with the key kept here. */
   promised(): Promise<PromiseMark>
+  /** The watermark: the key signs nothing at or below it. It exceeds the final height after a restore. */
+  closedUpTo(): Promise<number>
+  /** Lowers the watermark to the final height. The key may then equivocate, so only an operator may ask for this. */
+  reopenHeights(): Promise<void>
   /** Null when nothing is stored: a normal start. */
   load(): Promise<Stored | null>
   /** Keeps the genesis of an empty store. */

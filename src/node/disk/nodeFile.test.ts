@@ -1,10 +1,10 @@
 import { SEAL_RANDOM_BYTES } from '../../core/crypto/seal'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { encode } from '../../core/codec'
+import { decodeChecked, encode } from '../../core/codec'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createAsyncVerifier, createSyncVerifier } from '../../core/crypto/verifier'
 import { decodeGenesis } from '../../core/genesis'
-import { Genesis } from '../../core/schema'
+import { Block, Genesis } from '../../core/schema'
 import { signerAt, TEST_TIME } from '../../core/testing/network'
 import { createNodeFast } from '../../platform/crypto/nodeFast'
 import { MemoryMedium, MemoryStore } from '../../platform/memoryStore'
@@ -42,7 +42,7 @@ async function grown(heights: number, between: (table: NodeTable) => void = () =
     final: disk.final,
     snapshot: snapshot && { snapshot: { ...snapshot }, chunks: [...snapshot.chunks].map(([root, bytes]) => ({ root, bytes })) }
   })
-  await store.castVote({ kind: 'notarise', height: disk.final.height + 3, hash: 'aa', parent: 'bb' }, [])
+  await store.castVote({ kind: 'notarise', height: disk.final.height + 3, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) }, [])
   return store
 }
 
@@ -64,7 +64,7 @@ async function contents(bytes: Uint8Array, passphrase: string | null = null): Pr
 }
 
 describe('a whole node as a file', () => {
-  it('waits until its key has promised nothing above the last final block, if its node goes on: else it would be silent there for ever', async () => {
+  it('asks a running node to retry while its key has signed above the final block', async () => {
     expect(await exportNode(store, { kind: 'plain' }, true)).toMatchObject({ ok: false, code: 'unsettled' })
     expect(await exportNode(store, { kind: 'none' }, true)).toMatchObject({ ok: true })
   })
@@ -79,10 +79,29 @@ describe('a whole node as a file', () => {
     expect(after?.certificates.at(-1)).toEqual(before?.certificates.at(-1))
   })
 
-  it('with the key, a node goes on as that agent and keeps silent up to its highest promise (R6)', async () => {
+  it('with the key, a node continues as that agent and is bound by its votes (R6)', async () => {
+    const target = new MemoryStore()
+    expect(await keepNode(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
+    const [vote] = (await store.load())!.votes
+    expect(await target.castVote({ ...vote!, kind: 'finalise', hash: 'cc'.repeat(32) }, [])).toMatchObject({ code: 'notarised-another' })
+    expect(await target.castVote({ ...vote!, kind: 'finalise' }, [])).toEqual({ ok: true })
+  })
+
+  it('refuses an unfinalised block whose signature is wrong', async () => {
+    const forged = await grown(3)
+    const last = (await forged.load())!.blocks.at(-1)!
+    const block = decodeChecked(Block, last.bytes)
+    const height = last.height + 1
+    const bytes = encode(Block, { ...block, header: { ...block.header, height } })
+    await forged.commit({ ...EMPTY_BATCH, blocks: [{ ...last, hash: 'dd'.repeat(32), height, bytes }] })
+    const file = await exportNode(forged, { kind: 'plain' })
+    expect(file.ok && (await read(file.value))).toMatchObject({ code: 'bad-chain' })
+  })
+
+  it('with the key but without its votes, a node keeps silent up to its highest promise (R6)', async () => {
     const medium = new MemoryMedium()
     const target = new MemoryStore(medium)
-    expect(await keepNode(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
+    expect(await keepNode(target, { ...(await contents(await exported({ kind: 'plain' }))), votes: null }, () => newcomer)).toEqual(identity)
     const promised = await store.promised()
     expect(await target.promised()).toEqual(promised)
     expect((await store.load())!.final.height).toBeLessThan(promised.height)

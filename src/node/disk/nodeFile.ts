@@ -2,7 +2,7 @@
  * A whole node as one file: genesis, the newest snapshot with its chunks, the final chain from there on with its certificates, and, if wished, the key with what it
  * has promised (R6), under a passphrase if wished. Read back it is believed in nothing: states by their roots, blocks by replay, the end by its certificate.
  */
-import { equalBytes, fromHex, fromUtf8, toHex, utf8 } from '../../core/bytes'
+import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
 import { certificateChecks, checkCertificate, inspectCertificate } from '../../core/consensus/certificates'
 import { epochOf } from '../../core/consensus/validatorSet'
@@ -21,13 +21,14 @@ import { validatorSet } from '../../core/state/worldState'
 import type { ValidatorSet } from '../../core/state/worldState'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../../core/ssz'
 import type { ValueOf } from '../../core/ssz'
+import { checkInFlight, collectInFlight, NOTHING_IN_FLIGHT, restoreVotes, storedBlockOf } from './inFlight'
+import type { InFlight } from './inFlight'
 import { readKeyFile, silenceOf, writeKeyFile } from './keyFile'
 import type { KeyFile } from './keyFile'
 import { NodeCore } from '../nodeCore'
 import { EMPTY_BATCH } from '../ports'
 import { storedIdentity } from './storedIdentity'
 import type { CommitBatch, Identity, NodeStore, PromiseMark, SealedKey, Stored, StoredBlock, StoredCertificate } from '../ports'
-import { subjectsOf } from './subjects'
 
 /** The first bytes of every such file; the digit is the version of its format. */
 const MAGIC = utf8('quorumble-node-1\n')
@@ -62,6 +63,7 @@ const NodeFile = new ContainerType({
   blocks: new ListCompositeType(FileBlock, MAX_RECORDS),
   certificates: new ListCompositeType(FileCertificate, MAX_RECORDS),
   keyKind: U8,
+  /** The key file's text, if any. A zero byte and what was in flight (inFlight.ts) may follow. */
   key: Bytes
 })
 type NodeFile = ValueOf<typeof NodeFile>
@@ -83,19 +85,23 @@ export interface NodeContents {
   batch: CommitBatch
   /** Null: the file holds none. */
   key: KeyFile | null
+  /** Everything that the key has signed above the final block, or null if the file does not say. */
+  votes: InFlight['votes']
 }
 
 /**
- * @param isRunning the node goes on: its key may have promised something above the last final block. On its next device it keeps silent up to there, and with the only vote of its room would wait
- * for itself for ever
+ * @param isRunning the caller can retry. A file written between two blocks is readable by earlier releases too
  * @returns `empty` when the store holds no network yet, `unsettled` when a running node is to be asked again in a moment; rejects with StoreError
  */
 export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning = false): Promise<Result<Uint8Array>> {
+  const before = await store.promised()
   const stored = await store.load()
   if (stored === null) return fail('empty', 'There is nothing to export yet: this node has joined no network.')
   const { final, snapshot } = stored
   const promised = await store.promised()
   if (isRunning && choice.kind !== 'none' && promised.height > final.height) return fail('unsettled', 'A block is under way.')
+  // The rows are the whole truth only if the key signed nothing meanwhile and has no closed heights.
+  const hasAllVotes = choice.kind !== 'none' && before.promises === promised.promises && (await store.closedUpTo()) <= final.height
   const file: NodeFile = {
     genesis: stored.genesis,
     finalHeight: final.height,
@@ -117,7 +123,7 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
     certificates: stored.certificates
       .filter(({ height }) => height <= final.height)
       .map(({ kind, height, hash, bytes }) => ({ finalise: kind === 'finalise' ? 1 : 0, height, hash: bytesOf(hash), bytes })),
-    ...(await keyPart(store, stored.genesis, promised, choice))
+    ...(await keyPart(store, stored.genesis, promised, choice, collectInFlight(stored, hasAllVotes)))
   }
   const body = encode(NodeFile, file)
   const bytes = new Uint8Array(MAGIC.length + body.length)
@@ -140,12 +146,19 @@ function finalChain({ final, blocks }: Stored): StoredBlock[] {
 
 const bytesOf = (hex: string): Uint8Array => fromHex(hex)!
 
-async function keyPart(store: NodeStore, genesis: Uint8Array, promised: PromiseMark, choice: KeyChoice): Promise<{ keyKind: number; key: Uint8Array }> {
-  if (choice.kind === 'none') return { keyKind: KEY_NONE, key: new Uint8Array(0) }
+async function keyPart(
+  store: NodeStore,
+  genesis: Uint8Array,
+  promised: PromiseMark,
+  choice: KeyChoice,
+  inFlight: Uint8Array | null
+): Promise<{ keyKind: number; key: Uint8Array }> {
+  const withInFlight = (text: Uint8Array): Uint8Array => (inFlight === null ? text : concat(text, Uint8Array.of(0), inFlight))
+  if (choice.kind === 'none') return { keyKind: KEY_NONE, key: withInFlight(new Uint8Array(0)) }
   const identity = await storedIdentity(store)
   const decoded = decodeGenesis(genesis)
   const networkId = decoded.ok ? toHex(networkIdOf(decoded.value)) : ''
-  const text = utf8(writeKeyFile(identity, networkId, promised))
+  const text = withInFlight(utf8(writeKeyFile(identity, networkId, promised)))
   return choice.kind === 'plain' ? { keyKind: KEY_PLAIN, key: text } : { keyKind: KEY_SEALED, key: seal(text, choice.passphrase, choice.random) }
 }
 
@@ -162,9 +175,15 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   if (!file.ok) return fail(file.code, 'The file was cut short or changed. Export the node once more.')
   const genesis = decodeGenesis(file.value.genesis)
   if (!genesis.ok) return fail('bad-genesis', `The network in this file cannot be read here: ${genesis.detail}`)
-  const key = readKey(file.value, passphrase)
+  const keyBytes = openKeyPart(file.value, passphrase)
+  if (!keyBytes.ok) return keyBytes
+  const end = keyBytes.value.indexOf(0)
+  const key = file.value.keyKind === KEY_NONE ? ok(null) : readKeyFile(fromUtf8(end < 0 ? keyBytes.value : keyBytes.value.subarray(0, end)) ?? '')
   if (!key.ok) return key
   const stored = storedIn(file.value)
+  const inFlight = end < 0 ? ok(NOTHING_IN_FLIGHT) : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
+  if (!inFlight.ok) return inFlight
+  const { blocks, checkpoint, votes } = inFlight.value
   // Nothing is signed with it: the file holds no promises.
   const signer = createSigner(key.value?.identity.secretKey ?? new Uint8Array(32).fill(1))
   const broken = checkChain(networkIdOf(genesis.value), stored)
@@ -173,26 +192,25 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   if (!opened.ok) return fail('bad-chain', `The chain in this file does not hold together: ${opened.detail}`)
   const certificates = await checkCertificates(opened.value, stored, verifier)
   if (!certificates.ok) return certificates
+  const { height, hash } = stored.final
+  const isCertified = certificates.value.some(each => each.kind === 'finalise' && each.height === height && each.hash === hash)
+  if (height > 0 && !isCertified && checkpoint?.hash !== hash)
+    return fail('bad-certificate', 'The last block in this file comes without the certificate that makes it final.')
+  const final = checkpoint === null ? stored.final : { height, hash, anchor: checkpoint.hex }
   return ok({
     networkId: toHex(networkIdOf(genesis.value)),
     genesis: file.value.genesis,
     final: stored.final,
-    batch: batchOf({ ...stored, certificates: certificates.value }),
-    key: key.value
+    batch: batchOf({ ...stored, final, blocks: [...stored.blocks, ...blocks], certificates: certificates.value }),
+    key: key.value,
+    votes
   })
 }
 
-function readKey({ keyKind, key }: NodeFile, passphrase: string | null): Result<KeyFile | null> {
-  if (keyKind === KEY_NONE) return ok(null)
-  let text = key
-  if (keyKind === KEY_SEALED) {
-    if (passphrase === null || passphrase === '') return fail('needs-passphrase', 'The key in this file is under a passphrase. Give it to import the node.')
-    const opened = unseal(key, passphrase)
-    if (!opened.ok) return opened
-    text = opened.value
-  }
-  const read = readKeyFile(fromUtf8(text) ?? '')
-  return read.ok ? ok(read.value) : read
+function openKeyPart({ keyKind, key }: NodeFile, passphrase: string | null): Result<Uint8Array> {
+  if (keyKind !== KEY_SEALED) return ok(key)
+  if (passphrase === null || passphrase === '') return fail('needs-passphrase', 'The key in this file is under a passphrase. Give it to import the node.')
+  return unseal(key, passphrase)
 }
 
 function storedIn({ genesis, finalHeight, finalHash, snapshot, blocks, certificates }: NodeFile): Stored {
@@ -221,11 +239,6 @@ function storedIn({ genesis, finalHeight, finalHash, snapshot, blocks, certifica
     })),
     votes: []
   }
-}
-
-function storedBlockOf(hash: string, height: number, bytes: Uint8Array): StoredBlock {
-  const block = decode(Block, bytes)
-  return { hash, height, bytes, subjects: block.ok ? subjectsOf(block.value) : [] }
 }
 
 /** One block for each height from the snapshot (or the first) to the final one, each on the one before, each under its own name. */
@@ -279,11 +292,11 @@ function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[
 }
 
 /**
- * A quorum of the set that the chain itself names has made the last block final, by signatures that hold. Older certificates are taken where they can be checked, too.
+ * Checks each certificate against the set that the chain names, and skips those whose set is unknown.
  * @returns those that hold
  */
 async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncVerifier): Promise<Result<StoredCertificate[]>> {
-  const { certificates, final } = chain
+  const { certificates } = chain
   const held: StoredCertificate[] = []
   const anchored = anchoredHeights(chain, core.genesis)
   for (const stored of certificates) {
@@ -299,8 +312,7 @@ async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncV
     if (!verdicts.every(Boolean)) return fail('bad-certificate', `A signature in a certificate of height ${stored.height} does not hold.`)
     held.push(stored)
   }
-  const proved = final.height === 0 || held.some(({ kind, height, hash }) => kind === 'finalise' && height === final.height && hash === final.hash)
-  return proved ? ok(held) : fail('bad-certificate', 'The last block in this file comes without the certificate that makes it final.')
+  return ok(held)
 }
 
 function batchOf({ final, snapshot, blocks, certificates }: Stored): CommitBatch {
@@ -337,7 +349,9 @@ export async function keepNode(
   await store.commit(contents.batch)
   const present = await store.identity(() => key?.identity ?? fresh())
   if (key === null) return present
-  // Also when it was made here a moment ago: what the key has promised elsewhere comes with it.
+  const isSameKey = equalBytes(present.secretKey, key.identity.secretKey)
+  if (isSameKey && key.promised?.networkId === contents.networkId && (await restoreVotes(store, contents.votes, key.promised.height))) return present
+  // Without its votes, the key must stay silent at every height where it may have signed.
   const silence: PromiseMark = silenceOf(key, contents.networkId, contents.final.height)
   await store.replaceIdentity(key.identity, silence, protect(key.identity))
   return key.identity

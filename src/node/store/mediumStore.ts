@@ -23,7 +23,7 @@ import type {
 import { commit } from './commits'
 import { KeyMark } from './keyMark'
 import { isSealed, KeySafe } from './keySafe'
-import { castVote, promised, replaceIdentity } from './promises'
+import { castVote, promised, reopenHeights, replaceIdentity } from './promises'
 import type { OpenMark } from './promiseMark'
 import { finalBlocks, keepGenesis, load, RANGE_MAX_BLOCKS } from './reading'
 import { checkKeepable, whole } from './records'
@@ -118,6 +118,17 @@ export class MediumStore implements NodeStore {
     await this.#mark.ready()
     const { height, promises } = await this.medium.read(promised)
     return { height, promises }
+  }
+
+  async closedUpTo(): Promise<number> {
+    await this.#mark.ready()
+    return (await this.medium.read(promised)).watermark
+  }
+
+  async reopenHeights(): Promise<void> {
+    // The comparison with the mark closes heights, so it must come first.
+    await this.#mark.ready()
+    await this.medium.write(reopenHeights)
   }
 
   async load(): Promise<Stored | null> {

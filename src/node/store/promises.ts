@@ -63,6 +63,11 @@ export function closeUpTo(tx: Transaction, present: number, watermark: number, r
   tx.drop('votes', present + 1, rowsUpTo)
 }
 
+export function* reopenHeights(tx: Transaction): Step<void> {
+  const { final } = yield* tx.meta('final')
+  tx.set({ watermark: final?.height ?? 0 })
+}
+
 /**
  * Compares the database with its key's mark. One that knows of fewer promises is an old one, and
  * what another database has promised is not known here at all: either is closed up to the mark, and
