@@ -39,6 +39,13 @@ export class ClassService {
     return this.#host.isResting
   }
 
+  /** Also true for a class that was running before the server restarted. */
+  isRunning(node: HeadlessNode): boolean {
+    // Reading the board resumes such a class synchronously.
+    void this.#host.answer({ ask: 'board', since: 0, wall: false }, node)
+    return this.#host.isOpen
+  }
+
   end(): void {
     this.#host.end()
   }

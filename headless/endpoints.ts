@@ -93,7 +93,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/healthz',
-    what: 'For whatever restarts servers: 200 while the node works, else 503 with the reason.',
+    what: 'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](SERVER.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
     example: '/healthz'
   },
   { method: 'GET', path: '/metrics', what: 'The numbers of the node in the text format of Prometheus.', example: '/metrics' }

@@ -1,6 +1,5 @@
-/** What the operator asked for beyond running: another family, guests, a new anchor. Tried until the chain lets it, told in the log. */
+/** What the operator asked for beyond running: another family and guests. Tried until the chain lets it, told in the log. */
 import type { TransactionIntent } from '../src/bridge/api'
-import type { ReasonCode } from '../src/bridge/views'
 import type { NodeRuntime } from '../src/node/runtime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from './options'
@@ -17,15 +16,11 @@ interface OperatorWish {
 
 export function governLater(node: NodeRuntime, options: ServerOptions): void {
   const change = familyChange(node, options)
-  if (change !== null) submitOnce(node, 'eligible', [change])
+  if (change !== null) submitOnce(node, [change])
   const guests = options.invited.map(({ publicKey, name }): OperatorWish => {
     return { intent: { kind: 'invite', publicKey, name }, taken: `${name} is invited.`, refused: `${name} is not invited` }
   })
-  if (guests.length > 0) submitOnce(node, 'eligible', guests)
-  if (options.reanchor) {
-    const taken = 'The room is anchored anew: those who are here validate from now on.'
-    submitOnce(node, 'no-quorum', [{ intent: { kind: 'reanchor' }, taken, refused: 'The room is not anchored' }])
-  }
+  if (guests.length > 0) submitOnce(node, guests)
 }
 
 /** @returns null where the family that was asked for rules already, as it was asked for */
@@ -56,10 +51,9 @@ function familyChange(node: NodeRuntime, options: ServerOptions): OperatorWish |
   }
 }
 
-/** @param when the node's own status says that it can be done */
-function submitOnce(node: NodeRuntime, when: ReasonCode, wishes: readonly OperatorWish[]): void {
+function submitOnce(node: NodeRuntime, wishes: readonly OperatorWish[]): void {
   const timer = setInterval(() => {
-    if (node.status().reasonCode !== when) return
+    if (node.status().reasonCode !== 'eligible') return
     clearInterval(timer)
     void submitAll(node, wishes).catch((error: unknown) => console.error(error))
   }, GOVERN_EVERY_MS)

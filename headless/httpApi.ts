@@ -241,13 +241,19 @@ function blockId(text: string, newest: number): number | string | null {
   return /^\d{1,16}$/.test(text) && Number.isSafeInteger(height) ? height : null
 }
 
-/** 200 when the node runs and its clock ticks; else 503 with the reason, for people and for whatever restarts servers. */
+/**
+ * 200 when the node runs and its clock ticks, otherwise 503 with the reason. A paused room answers
+ * 200 too: restarting the server would not bring its validators back.
+ */
 function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage, response: ServerResponse): true {
   const present = node()
   const age = present ? now() - present.lastTickAt : 0
   if (present === null) sendError(request, response, 503, { code: 'starting', message: 'The node is still starting.' })
   else if (age > MAX_TICK_AGE_MS && classroom?.isResting !== true)
     sendError(request, response, 503, { code: 'stalled', message: `The node has not ticked for ${Math.round(age / 1000)} s. Restart the server.` })
-  else sendJson(request, response, 200, { ok: true, height: present.status().height, finalHeight: present.status().finalHeight })
+  else {
+    const { height, finalHeight, paused } = present.status()
+    sendJson(request, response, 200, { ok: true, height, finalHeight, paused: paused !== null })
+  }
   return true
 }

@@ -7,7 +7,7 @@ it('one look at the page derives each view once, the next one anew', async () =>
   const looks = { status: 0, slices: 0, mining: 0 }
   const node = {
     counters: { plotChallenges: 7 },
-    status: () => ({ height: ++looks.status, finalHeight: 1, mempool: 0, quorum: { validators: 1, weight: 1, present: 1 }, peers: [] }),
+    status: () => ({ height: ++looks.status, paused: null, finalHeight: 1, mempool: 0, quorum: { validators: 1, weight: 1, present: 1 }, peers: [] }),
     slices: () => ({
       round: null,
       storage: { blocks: ++looks.slices, usedBytes: 1, troubles: [], cache: { states: 0, hits: 0, misses: 0 } },

@@ -19,10 +19,12 @@ import { systemClock } from '../src/platform/systemClock'
 import { createRelayNetwork } from '../src/platform/headless/relayNode'
 import { serverComputeThread } from './computeThread'
 import { firstGenesis } from './firstGenesis'
+import { reopenClosedHeights } from './forcedRestart'
 import { governLater } from './govern'
 import { keepPlot, serverPlots } from './plotThread'
 import { freshServerIdentity, openServerKey } from './serverKey'
 import { StartError } from './options'
+import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { findRoom } from './rooms'
 import type { ServerOptions } from './options'
 import type { OpenedNode } from './server'
@@ -51,6 +53,8 @@ export async function openNode(store: NodeStore, options: ServerOptions, around:
     throw new StartError(
       `${options.dataDirectory} holds another room than the one at ${options.join}. Add --new-network to put it aside, or choose another folder with --data.`
     )
+  checkRecovery(genesis.value, options)
+  if (options.reanchor) await reopenClosedHeights(store)
   const { network, listenPort } = await createRelayNetwork({
     secretKey: identity.secretKey,
     networkId,
@@ -66,6 +70,7 @@ export async function openNode(store: NodeStore, options: ServerOptions, around:
     genesis: genesisBytes,
     role: options.role,
     anchorAfterMs: options.anchorAfterMs,
+    recovery: options.recovery,
     renewsRules: options.carriesOn,
     clock: systemClock,
     ...signatureJudge({ verify: async check => fast.verify(check) }, serverComputeThread()),
@@ -77,6 +82,7 @@ export async function openNode(store: NodeStore, options: ServerOptions, around:
   const node = await NodeRuntime.open(runtime, kept)
   const left = kept.stored === null && room === null ? null : unheeded(node.status().room, options)
   if (left !== null) console.error(left)
+  for (const warning of recoveryWarnings(node.status().room, options)) console.error(warning)
   governLater(node, options)
   if (options.plotBytes !== null) void keepPlot(node, options.plotBytes)
   const hands = {

@@ -13,6 +13,8 @@ describe('options', () => {
       port: 8080,
       dataDirectory: './data',
       newNetwork: false,
+      reopen: null,
+      autoNewRoom: true,
       blockIntervalMs: null,
       family: null,
       membership: null,
@@ -78,6 +80,8 @@ describe('options', () => {
   it('come from the environment, and a flag wins', () => {
     const env = { PORT: '9000', HOST: '0.0.0.0', QUORUMBLE_DATA: '/tmp/x', QUORUMBLE_NEW_NETWORK: '1', QUORUMBLE_BLOCK_INTERVAL: '500' }
     expect(readOptions([], env)).toEqual({
+      reopen: null,
+      autoNewRoom: true,
       host: '0.0.0.0',
       port: 9000,
       dataDirectory: '/tmp/x',
@@ -126,7 +130,7 @@ describe('options', () => {
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
     expect(LEAK_HEIGHTS).toEqual({ min: shortestLeak(genesis), max: LONGEST_LEAK })
-    expect(HELP).toMatch(/--leak[\s\S]*two chains/)
+    expect(HELP).toMatch(/--leak[\s\S]*can fork the chain/)
   })
 
   it('names guests by key, and by a name where one is given', () => {
@@ -171,6 +175,10 @@ describe('options', () => {
     [['--role', 'king'], {}, /role "king".*archive, full/],
     [['--bloc', '1'], {}, /--bloc.*--help/],
     [['--anchor-after', 'soon'], {}, /before the server goes on is "soon".*10 to 86400, or off/],
+    [['--recovery', 'forced'], {}, /"forced" is not known.*none, proven, crash-safe/],
+    [['--membership', 'stake'], { QUORUMBLE_RECOVERY: 'crash-safe' }, /weaker than --membership stake allows/],
+    [['--leak', '40', '--recovery', 'proven'], {}, /needs an authority/],
+    [['--reopen', 'node-until-x', '--new-network'], {}, /Give only one/],
     [['--anchor-after', '9'], {}, /10 to 86400/],
     [['--leak', '23'], {}, /leak.*24 to 56/],
     [[], { QUORUMBLE_LEAK: 'soon' }, /leak is "soon"/],

@@ -2,6 +2,8 @@
 import { readFileSync, statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { fileText, notUnicode } from '../src/bridge/fileText'
+import { RECOVERY_MODES } from '../src/core/consensus/recoveryMode'
+import type { RecoveryMode } from '../src/core/consensus/recoveryMode'
 import { MOST_SPACE_BYTES, PLOT_BYTES } from '../src/core/limits'
 import { pastedHex } from '../src/core/pasted'
 
@@ -11,6 +13,10 @@ export interface ServerOptions {
   dataDirectory: string
   /** Put the present data aside and open a new network. */
   newNetwork: boolean
+  /** Folder name of a room that was set aside and now replaces the current one. */
+  reopen: string | null
+  /** Start a new room when the room is paused, no class is running and a newcomer is waiting. */
+  autoNewRoom: boolean
   /** Milliseconds between two blocks of a network that is opened now; null: the protocol's default. A running network keeps its own. */
   blockIntervalMs: number | null
   /** Family and mode: of a network that is opened now; a running one changes to it from the next possible epoch on. Null: as it is. */
@@ -27,13 +33,15 @@ export interface ServerOptions {
   leakAfter: number | null
   /** The network has the rules for people who leave, or takes them. */
   carriesOn: boolean
-  /** With these rules: after so long the server takes the missing for gone, ms; null: never; undefined: the node's own time. */
+  /** Force a restart after this long without a quorum. Null or undefined: never. */
   anchorAfterMs: number | null | undefined
+  /** Undefined: the mode that the room's genesis allows. */
+  recovery: RecoveryMode | undefined
   /** Bytes of the plot that the server keeps; null: only what it has. */
   plotBytes: number | null
   /** Keeps all blocks, or prunes those below its oldest snapshot. */
   role: Role
-  /** The quorum is gone for good: once the node is up, its chain counts and those who are here validate. */
+  /** Force one restart with the validators that are present, if the room is paused after the start. */
   reanchor: boolean
   /** Write the node in the data folder to this file, or take it in from there, and end; null: be a server. */
   transfer: { kind: 'export'; file: string; withKey: boolean } | { kind: 'import'; file: string } | null
@@ -80,6 +88,8 @@ const FLAGS = {
   host: { type: 'string' },
   data: { type: 'string' },
   'new-network': { type: 'boolean' },
+  reopen: { type: 'string' },
+  'auto-new-room': { type: 'boolean' },
   'block-interval': { type: 'string' },
   join: { type: 'string' },
   family: { type: 'string' },
@@ -89,6 +99,7 @@ const FLAGS = {
   leak: { type: 'string' },
   'carry-on': { type: 'boolean' },
   'anchor-after': { type: 'string' },
+  recovery: { type: 'string' },
   plot: { type: 'string' },
   role: { type: 'string' },
   're-anchor': { type: 'boolean' },
@@ -112,6 +123,9 @@ export const HELP = `Quorumble server: serves the page, relays between tabs, and
   --host <address>              HOST                       default 127.0.0.1; 0.0.0.0 lets the whole local network in
   --data <folder>               QUORUMBLE_DATA             keys and blocks, default ${DATA_DIRECTORY}
   --new-network                 QUORUMBLE_NEW_NETWORK=1    put the old data aside and open a new network
+  --reopen <folder name>                                   set the current room aside and return to one that was set aside earlier
+  --no-auto-new-room            QUORUMBLE_AUTO_NEW_ROOM=0  keep a paused room; by default the server starts a new one when the pause has
+                                                           lasted two minutes, no class is running and a newcomer is waiting
   --join <address>              QUORUMBLE_JOIN             be a further server of the room of that one, for example http://192.168.0.7:8080
   --block-interval <ms>         QUORUMBLE_BLOCK_INTERVAL   for a new network, or with --family
   --family <name[:mode]>        QUORUMBLE_FAMILY           chaos, midnight, spacetime or vision; a running network changes to it.
@@ -121,15 +135,18 @@ export const HELP = `Quorumble server: serves the page, relays between tabs, and
   --invite <key[=name],...>                                lets these agents in where membership is by invitation and this server is the authority;
                                                            their Node screen shows the key
   --leak <heights>              QUORUMBLE_LEAK             a new network without an authority: after so many heights (24 to 56) without
-                                                           a final block, those who are here vote alone. If the others were merely
-                                                           cut off for that long, there are two chains afterwards
+                                                           a final block, those present vote alone if they hold more than half of the weight.
+                                                           One member on both sides of a partition, even an honest one, can fork the chain
   --no-carry-on                 QUORUMBLE_CARRY_ON=0       a new network does not go on by itself when people leave, and one of an
                                                            earlier release keeps its rules, for peers with earlier releases
-  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     when most voters vanish without a word, the server goes on without them after
-                                                           so long, default 120. If they were merely cut off, they are left behind
+  --recovery <mode>             QUORUMBLE_RECOVERY         automatic recovery: none, proven or crash-safe. The default is crash-safe in open
+                                                           rooms and proven in others; only a stricter mode can be chosen
+  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     force a restart after this long without a quorum, default off.
+                                                           This can discard final blocks
   --plot <MiB>                  QUORUMBLE_PLOT             keep plots of 1 to 7680 MiB in the data folder, for families in which space decides
   --role <archive|full>         QUORUMBLE_ROLE             archive keeps all blocks (default), full those since its oldest snapshot
-  --re-anchor                                              go on with those who are here, when the others will not come back
+  --re-anchor                                              force a paused room to restart with those present. History is kept, but blocks
+                                                           finalised elsewhere would be lost
   --export <file>               write the whole node to a file and end; with --with-key its key, too
   --import <file>               take a whole node in from such a file and end; all of it is checked before
   --record <file>               QUORUMBLE_RECORD           write down all that this node takes in, without its key
@@ -156,11 +173,13 @@ export function readOptions(
   const flags = readFlags(args)
   if (flags.help) return null
   const interval = flags['block-interval'] ?? env.QUORUMBLE_BLOCK_INTERVAL
-  return {
+  const options: ServerOptions = {
     host: readHost(flags.host ?? env.HOST),
     port: readPort(flags.port ?? env.PORT),
     dataDirectory: (flags.data ?? env.QUORUMBLE_DATA) || dataDirectory,
     newNetwork: flags['new-network'] ?? readSwitch('QUORUMBLE_NEW_NETWORK', env) ?? false,
+    reopen: flags.reopen ?? null,
+    autoNewRoom: flags['auto-new-room'] ?? readSwitch('QUORUMBLE_AUTO_NEW_ROOM', env) ?? true,
     blockIntervalMs: interval ? readInterval(interval) : null,
     family: readFamily(flags.family ?? env.QUORUMBLE_FAMILY),
     join: (flags.join ?? env.QUORUMBLE_JOIN) || null,
@@ -170,6 +189,7 @@ export function readOptions(
     leakAfter: readLeak(flags.leak ?? env.QUORUMBLE_LEAK, flags.authority ?? env.QUORUMBLE_AUTHORITY),
     carriesOn: flags['carry-on'] ?? readSwitch('QUORUMBLE_CARRY_ON', env) ?? true,
     anchorAfterMs: readAnchorAfter(flags['anchor-after'] ?? env.QUORUMBLE_ANCHOR_AFTER),
+    recovery: readRecovery(flags.recovery ?? env.QUORUMBLE_RECOVERY),
     plotBytes: readPlot(flags.plot ?? env.QUORUMBLE_PLOT),
     role: readRole(flags.role ?? env.QUORUMBLE_ROLE),
     reanchor: flags['re-anchor'] ?? false,
@@ -179,6 +199,23 @@ export function readOptions(
     ...readPassphrase(env),
     openKey: flags['open-key'] ?? false
   }
+  refuseContradictions(options)
+  return options
+}
+
+/** Runs before any room is set aside or founded. */
+function refuseContradictions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
+  if (reopen !== null && newNetwork) throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
+  if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
+    throw new StartError(`--recovery crash-safe is weaker than --membership ${membership} allows. Use --recovery proven or none.`)
+  if ((recovery ?? 'none') !== 'none' && leakAfter !== null)
+    throw new StartError(`--recovery ${recovery} needs an authority, and a room with --leak has none. Leave out one of the two options.`)
+}
+
+function readRecovery(text: string | undefined): RecoveryMode | undefined {
+  const mode = RECOVERY_MODES.find(each => each === text)
+  if (text && mode === undefined) throw new StartError(`The recovery mode "${text}" is not known. Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+  return mode
 }
 
 /** `set PORT=9000 && npm start` on Windows sets "9000 ". A passphrase is taken to the letter. */

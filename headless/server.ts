@@ -1,23 +1,26 @@
 /** The order in which the parts of the server come up and go down. */
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import type { Status } from '../src/bridge/views'
 import { openLevelStore } from '../src/platform/headless/levelStore'
 import { marksInFolder } from '../src/platform/headless/markFiles'
 import type { ClassHands } from '../src/node/classroom/classHost'
 import { markName } from '../src/node/disk/markName'
 import { StoreError } from '../src/node/ports'
 import type { NodeStore } from '../src/node/ports'
-import { MARKS_FOLDER, storeDirectory } from './dataDirectory'
+import { MARKS_FOLDER, reopenRoom, setRoomAside, storeDirectory } from './dataDirectory'
 import { ClassFile } from './classFile'
 import { ClassService } from './classService'
 import { FrontServer } from './frontServer'
 import { createHttpApi } from './httpApi'
 import { createMetrics } from './metrics'
+import { nextRoomOptions, retireRoom, sameRulesOptions } from './newRoom'
 import type { HeadlessNode } from './node'
 import { StartError } from './options'
 import type { ServerOptions } from './options'
 import { RelayGate } from './relayGate'
 import { loadStaticFiles } from './staticFiles'
+import { supervise } from './supervisor'
 import { teacherKey } from './teacherKey'
 import { pageUrls } from './terminal'
 
@@ -58,14 +61,34 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
-  /** Puts the room aside, with its keys, and opens another one. */
-  const next = async (): Promise<void> => {
+  let endSupervision: (() => void) | null = null
+  /** The latest change of room, which a stop must wait for. Never rejects. */
+  let changing: Promise<void> = Promise.resolve()
+  const serve = (room: OpenedNode, roomOptions: ServerOptions): void => {
+    opened = room
+    endSupervision = supervise(room, roomOptions, { isClassRunning: () => classroom.isRunning(room.node), replaceRoom })
+  }
+  const closeRoom = async (): Promise<void> => {
     const before = opened
     opened = null
+    endSupervision?.()
     await before?.node.stop()
-    // A recording is of one room.
-    const afresh = { ...options, newNetwork: true, join: null, reanchor: false, invited: [], record: null }
-    opened = await openOn(await openStore(afresh), afresh, openNode)
+  }
+  /** Sets the room aside, with its keys, and opens another one. */
+  const changeRoom = (roomOptions: ServerOptions, afterClosing?: () => Promise<void>): Promise<void> => {
+    const change = changing.then(async () => {
+      await closeRoom()
+      await afterClosing?.()
+      serve(await openOn(await openStore(roomOptions), roomOptions, openNode), roomOptions)
+    })
+    changing = change.catch(() => undefined)
+    return change
+  }
+  const replaceRoom = (status: Status): void => {
+    changeRoom(sameRulesOptions(options, status), () => retireRoom(options, status)).catch((error: unknown) => {
+      // Without a node /healthz answers 503, so a supervisor can restart the server.
+      console.error(`The new room could not be started: ${(error as Error).message} Fix the cause and restart the server.`)
+    })
   }
   const address = (): string => pageUrls(options.host, port)[0]!.replace(/^http:\/\/|\/$/g, '')
   const classroom = new ClassService({
@@ -74,31 +97,33 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
     secret: () => secret,
     address,
     now: () => Date.now(),
-    next,
+    next: () => changeRoom(nextRoomOptions(options)),
     file: new ClassFile(options.dataDirectory)
   })
   const front = new FrontServer({ files, gate, handler: createHttpApi({ node, metrics, now: () => Date.now(), classroom }) })
   const port = await front.listen(options.host, options.port)
+  let started: OpenedNode
   try {
-    const started = await openOn(await openStore(options), options, openNode)
+    started = await openOn(await openStore(options), options, openNode)
     secret = await teacherKey(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
       throw error
     })
     // The API answers 503 until this point, so no request is checked against a missing secret.
-    opened = started
+    serve(started, options)
   } catch (error) {
     await front.close()
     throw error
   }
   return {
     port,
-    networkId: opened.node.networkId,
+    networkId: started.node.networkId,
     pageIsBuilt: files.size > 0,
     secret,
     stop: async () => {
       classroom.end()
-      await opened?.node.stop()
+      await changing
+      await closeRoom()
       await front.close()
     }
   }
@@ -115,7 +140,9 @@ async function openOn(store: NodeStore, options: ServerOptions, openNode: OpenNo
 }
 
 export async function openStore(options: ServerOptions): Promise<NodeStore> {
-  const directory = await storeDirectory(options.dataDirectory, options.newNetwork, new Date())
+  if (options.newNetwork) await setRoomAside(options.dataDirectory, new Date())
+  else if (options.reopen != null) await reopenRoom(options.dataDirectory, options.reopen, new Date())
+  const directory = storeDirectory(options.dataDirectory)
   try {
     return await openLevelStore(directory, marksInFolder(join(options.dataDirectory, MARKS_FOLDER), markName))
   } catch (error) {

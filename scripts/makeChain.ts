@@ -121,7 +121,7 @@ async function make(options: ChainOptions, kept: string): Promise<void> {
   const folder = await mkdtemp(join(cache, 'making-'))
   try {
     const dataDir = join(folder, 'data')
-    const store = await openLevelStore(await storeDirectory(dataDir, false, new Date()), null)
+    const store = await openLevelStore(storeDirectory(dataDir), null)
     const maker = new Maker(options)
     try {
       await store.init(encode(Genesis, maker.rules.genesis))

@@ -1,0 +1,53 @@
+/** `--re-anchor`: forces one restart once the room is paused, and reports whether the chain continues. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Status } from '../src/bridge/views'
+import type { ClassHands } from '../src/node/classroom/classHost'
+import type { NodeStore } from '../src/node/ports'
+import type { HeadlessNode } from './node'
+
+/** How often the node's status is read. */
+const POLL_MS = 250
+/** A room whose final height has risen this often is running. Catching up can explain fewer steps. */
+const RUNNING_STEPS = 3
+/** Long enough for peers to reconnect and for several proposers to miss their slots. */
+const SETTLE_MS = 60_000
+
+/** A restored key does not vote at heights where it may have signed, so a checkpoint alone would not help. */
+export async function reopenClosedHeights(store: NodeStore): Promise<void> {
+  const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
+  if (stored === null || closedUpTo <= stored.final.height) return
+  await store.reopenHeights()
+  console.error(
+    `Warning: --re-anchor lets this key vote again at heights ${stored.final.height + 1} to ${closedUpTo}. ` +
+      'If another node holds what it signed there before, the chain can fork and the key can be penalised for equivocation.'
+  )
+}
+
+/** @returns the outcome for the operator; rejects when `signal` aborts */
+export async function forceRestart(node: Pick<HeadlessNode, 'status'>, submit: ClassHands['submit'], signal: AbortSignal): Promise<string> {
+  const poll = async (): Promise<Status> => {
+    await sleep(POLL_MS, null, { signal })
+    return node.status()
+  }
+  const start = node.status()
+  let status = start
+  let steps = 0
+  while (status.paused === null) {
+    const before = status.finalHeight
+    status = await poll()
+    if (status.finalHeight > before) steps++
+    const isIdle = status.at >= start.at + SETTLE_MS && status.stalledSince === null && status.quorum.present >= status.quorum.needed
+    // The flag must not stay armed, or it would force a restart during some later partition.
+    if (status.paused === null && (steps >= RUNNING_STEPS || isIdle))
+      return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`
+  }
+  const result = await submit({ kind: 'reanchor' })
+  if (!result.ok) return `The forced restart was refused: ${result.message}`
+  const checkpoint = node.status()
+  do {
+    status = await poll()
+    if (status.finalHeight > checkpoint.finalHeight)
+      return `The forced restart succeeded: block ${status.finalHeight} is final, and those present validate from now on.`
+  } while (status.at < checkpoint.at + checkpoint.room.blockIntervalMs + SETTLE_MS)
+  return `The forced restart failed: no block after ${checkpoint.finalHeight} became final. Restart with --re-anchor again, or with --new-network for a new room.`
+}

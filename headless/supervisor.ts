@@ -1,0 +1,36 @@
+/** Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room. */
+import type { Status } from '../src/bridge/views'
+import { shouldStartNewRoom } from '../src/node/recovery/newRoomPolicy'
+import { forceRestart } from './forcedRestart'
+import { mayReplaceRoom } from './newRoom'
+import type { ServerOptions } from './options'
+import { PauseReporter } from './pauseReporter'
+import type { OpenedNode } from './server'
+
+/** How often the room's status is read. */
+const WATCH_MS = 1000
+
+interface Host {
+  isClassRunning(): boolean
+  replaceRoom(status: Status): void
+}
+
+/** @returns a function that ends the supervision */
+export function supervise({ node, hands }: OpenedNode, options: ServerOptions, host: Host): () => void {
+  const ended = new AbortController()
+  if (options.reanchor && hands !== undefined)
+    forceRestart(node, intent => hands.submit(intent), ended.signal).then(console.log, (error: unknown) => {
+      if (!ended.signal.aborted) console.error(error)
+    })
+  const reporter = new PauseReporter(status => mayReplaceRoom(status, options))
+  const timer = setInterval(() => {
+    const status = node.status()
+    const report = reporter.update(status)
+    if (report !== null) console.log(report)
+    if (shouldStartNewRoom(status.paused, status.at) && mayReplaceRoom(status, options) && !host.isClassRunning()) host.replaceRoom(status)
+  }, WATCH_MS)
+  return () => {
+    clearInterval(timer)
+    ended.abort()
+  }
+}
