@@ -554,6 +554,7 @@ export class NodeCore {
     this.#catchUp.takeEarly(now)
     this.#writeSnapshot(now)
     this.#contact.hearFirst(now)
+    if (this.rounds.isDue(now)) this.#anchors.retry(now)
     this.#recoveryAt = Math.min(this.#abstention.tick(now), this.#recovery?.tick(now) ?? Infinity)
     if (!this.rounds.isDue(now)) {
       if (now >= this.#desk.touchAt) this.#touch(now, this.rounds.advance(now).wakeAt)

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../core/schema'
+import { signVote } from '../core/signing'
 import { pauseView } from '../node/views/pauseView'
 import { defaultRoom, range } from './testing/defaultRoom'
 
@@ -185,4 +186,32 @@ describe('a room whose server has stopped', () => {
     expect(room.checkpoints).toHaveLength(1)
     expect(room.growth(1, 20)).toBeGreaterThan(5)
   })
+})
+
+it('takes a waiting checkpoint before it counts old-set votes for the block that carries it', () => {
+  const room = votingRoom(4)
+  // Between two blocks.
+  room.pass(1)
+  room.sim.split([3])
+  for (const node of [1, 2]) room.sim.crash(node, null)
+  const server = room.core(0)
+  const lagging = room.core(3)
+  const base = server.tree.final
+  for (let step = 0; step < 300 && server.head() === base; step++) room.pass(0.1)
+  const target = server.head()
+  const [first, ...above] = server.tree.path(base, target)
+  room.sim.submit(0, { kind: 'reanchor' })
+  for (let step = 0; step < 300 && server.tree.final === target; step++) room.pass(0.1)
+  const carrier = server.tree.final
+  expect(carrier.parent).toBe(target.hash)
+  expect(lagging.rounds.setAt(carrier.height).total).toBe(4)
+
+  const gossip = (kind, value) => room.sim.give(3, { type: 'gossip', from: '0', message: { kind, value } })
+  const announce = ({ header, signature }, body) => gossip('announce', { header, signature, parentCertificate: [], body })
+  announce(first, [])
+  for (const block of [...above, carrier]) announce(block, [block.transactions])
+  for (const node of [1, 2, 3])
+    gossip('vote', signVote(server.networkId, { kind: VOTE_FINALISE, height: carrier.height, hash: carrier.hashBytes }, room.sim.nodes[node].signer))
+  announce(first, [first.transactions])
+  expect(lagging.tree.final.hash).toBe(target.hash)
 })

@@ -6,7 +6,7 @@ import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
 import { weighted } from '../../core/consensus/validatorSet'
-import { MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
+import { HEIGHT_WINDOW, MAX_TENTATIVE_HEIGHTS, MAX_VALIDATORS } from '../../core/limits'
 import { assert, fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
 import { AGENT_ACTIVE, ReanchorPayload, Transaction } from '../../core/schema'
@@ -17,6 +17,9 @@ import { isAuthority } from '../../core/state/rule'
 import { TX_REANCHOR } from '../../core/state/transactions'
 import type { Desk } from '../desk'
 import { EMPTY_BATCH } from '../ports'
+
+/** Checkpoints that may wait for their block: one for each height at which blocks are accepted. */
+const MAX_PENDING = HEIGHT_WINDOW
 
 /** For whom, and from which block on. */
 export interface AnchorOrder {
@@ -29,8 +32,8 @@ export class Anchors {
   /** The newest anchor that holds here and that no final block carries yet. */
   held: Transaction | null = null
   #anchored: string | null = null
-  /** One whose block is not here yet. */
-  #pending: Transaction | null = null
+  /** Checkpoints whose block has not been executed here yet, by the block's hash. */
+  readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
   /** One that this node has made, and that is not on its disk yet. */
   #unsaid: Transaction | null = null
   /** No anchor that this node has known is higher: who has a final block of this height has met them all. */
@@ -76,13 +79,13 @@ export class Anchors {
   /** A later state was taken over: whatever was declared final below is in it. */
   forget(): void {
     this.held = null
-    this.#pending = null
+    this.#pending.clear()
     this.newestHeight = Math.max(this.newestHeight, this.desk.tree.final.height)
   }
 
   /** Blocks that a waiting anchor names and that are missing here. */
   missing(): string[] {
-    return this.#pending === null ? [] : anchoredHashes(this.#pending).filter(hash => this.desk.tree.get(hash)?.transactions == null)
+    return [...this.#pending.keys()].filter(hash => this.desk.tree.get(hash)?.transactions == null)
   }
 
   /** Does this block carry an anchor by the authority? Then it changes the set that later certificates are judged by. */
@@ -96,11 +99,16 @@ export class Anchors {
     if (anchor !== undefined) this.take(anchor, now)
   }
 
-  /** Waits on only while its block can still come. @returns whether an anchor holds now that waited before */
+  /**
+   * Takes waiting checkpoints, oldest first. Call it before the rules advance: they must not count
+   * votes by the old set for a block that carries a checkpoint (R15).
+   * @returns whether one has taken effect
+   */
   retry(now: number): boolean {
-    const waiting = this.#pending
-    this.#pending = null
-    return waiting !== null && this.take(waiting, now) === null
+    if (this.#pending.size === 0) return false
+    const waiting = [...this.#pending.values()].sort((a, b) => a.height - b.height)
+    this.#pending.clear()
+    return waiting.map(({ transaction }) => this.take(transaction, now)).includes(null)
   }
 
   take(transaction: Transaction, now: number): Failure | null {
@@ -123,7 +131,7 @@ export class Anchors {
     if (height < final.height) return fail('below-final')
     const entry = desk.tree.get(key)
     if (entry === undefined || desk.tree.stateOf(entry) === null) {
-      this.#pending = transaction
+      if (this.#pending.size < MAX_PENDING) this.#pending.set(key, { height, transaction })
       return fail('unknown-parent')
     }
     if (!desk.tree.isAncestor(final, entry)) return this.#refuse(height, key)
@@ -214,9 +222,4 @@ export class Anchors {
 /** Does this block carry that anchor, whichever of its signatures? */
 function carries({ transactions }: BlockEntry, { payload }: Transaction): boolean {
   return transactions?.some(other => other.kind === TX_REANCHOR && equalBytes(other.payload, payload)) ?? false
-}
-
-function anchoredHashes(transaction: Transaction): string[] {
-  const payload = decode(ReanchorPayload, transaction.payload)
-  return payload.ok ? [toHex(payload.value.hash)] : []
 }
