@@ -34,5 +34,9 @@ export function shownScenario(options: SimStart): Result<Scenario> {
   const quiet = { lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0, extraDelayMs: 0, clockOffsetMs: 0, clockDriftMilli: 0 }
   const endless = { virtualMs: Infinity, healAtMs: 0 }
   const own = { seed, family, mode, nodes, blockIntervalMs, slotMs, latencyMs, ...(family === 'spacetime' ? { genesis: foundersPlots } : {}) }
-  return { ok: true, value: { ...STANDARD, ...quiet, ...endless, ...own, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false } }
+  // Without recovery, a 3|2 split halts both sides, as the lessons teach.
+  return {
+    ok: true,
+    value: { ...STANDARD, recovery: 'none', ...quiet, ...endless, ...own, byzantine: 0, transfersPerMinute: 6, socialPerMinute: 0, taste: false }
+  }
 }
