@@ -64,7 +64,7 @@ describe('a newcomer', () => {
       await sentence.getByText(/won|only one in line/).waitFor()
       await sentence.getByRole('button', { name: 'Why?' }).click()
       const answer = page.getByRole('dialog', { name: /^Why did .+ block win\?$/ })
-      await answer.getByText('So it is final. Nobody can take it back.').waitFor()
+      await answer.getByText('So it is final.').waitFor()
       await answer.getByRole('button', { name: 'Close' }).click()
     }))
 

@@ -38,8 +38,8 @@ describe('a room without an authority', () => {
       const page = await openPage(context, server.url)
       await join(page)
       await showScreen(page, '#/node')
-      await page.getByText('goes on after 36 heights').waitFor()
-      await page.getByText('there are two chains afterwards that never become one again').waitFor()
+      await page.getByText('leak after 36 heights').waitFor()
+      await page.getByText('No guarantee once a partition outlasts the leak').waitFor()
     } finally {
       await context.close()
       await server.stop()
@@ -168,15 +168,15 @@ describe('a room and its authority', () => {
       const { finalHeight } = await until(founder(), 'no quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
 
       const card = founder().getByRole('region', { name: 'This room' })
-      await card.getByRole('button', { name: 'Go on with those who are here…' }).click()
-      const dialog = founder().getByRole('dialog', { name: 'Go on with those who are here?' })
+      await card.getByRole('button', { name: 'Force a restart…' }).click()
+      const dialog = founder().getByRole('dialog', { name: 'Force a restart with those present?' })
       await dialog.getByText('are missing').waitFor()
       await dialog.getByRole('button', { name: 'Wait' }).click()
       expect((await roomOf(founder())).quorum.validators).toBe(TABS)
 
-      await card.getByRole('button', { name: 'Go on with those who are here…' }).click()
-      await dialog.getByRole('button', { name: 'Go on without them' }).click()
-      await dialog.getByText('Done. This chain counts from now on.').waitFor()
+      await card.getByRole('button', { name: 'Force a restart…' }).click()
+      await dialog.getByRole('button', { name: 'Force the restart' }).click()
+      await dialog.getByText('Done. The room continues with those present.').waitFor()
       await until(founder(), 'final blocks of its own', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
 
       await cut([])

@@ -30,6 +30,7 @@
     family: () => import('./components/FamilyDialog.svelte'),
     admit: () => import('./components/AdmitDialog.svelte'),
     reanchor: () => import('./components/ReanchorDialog.svelte'),
+    newRoom: () => import('./components/NewRoomDialog.svelte'),
     why: () => import('./why/WhyPanel.svelte')
   }
   const FETCH_PAUSE_MS = 200

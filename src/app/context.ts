@@ -17,7 +17,7 @@ export interface App {
 
 /** Dialogs that more than one component opens. */
 export interface Overlay {
-  open: 'help' | 'invite' | 'family' | 'admit' | 'reanchor' | 'why' | null
+  open: 'help' | 'invite' | 'family' | 'admit' | 'reanchor' | 'newRoom' | 'why' | null
   /** What `why` is about, and in which room it was asked: the real one, or the practice room. */
   question: { about: Question; session: Session } | null
   /** Parts of the page that somebody wanted and that could not be loaded since this screen was opened: why is said above the screen. */

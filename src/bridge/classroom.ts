@@ -65,6 +65,8 @@ export interface Outcome {
   afterMs: number | null
   /** Liars that the chain has convicted. */
   convicted: number
+  /** Whether a checkpoint replaced the validators during the experiment. */
+  hadCheckpoint?: boolean
   voters: number
   needed: number
 }
@@ -102,6 +104,8 @@ export interface ClassBoard {
   family: string
   /** The newest final blocks, the oldest first. */
   blocks: ClassBlock[]
+  /** Set while the room is paused, with the names of the missing validators. Older saved classes lack it. */
+  paused?: { missing: string[] } | null
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null
@@ -179,6 +183,8 @@ export type TeacherWish =
   | { kind: 'end'; back: boolean }
   | { kind: 'rules'; family?: string; blockIntervalMs?: number }
   | { kind: 'next' }
+  /** Forces a restart of a paused room. */
+  | { kind: 'restart' }
 
 export interface ClassNews {
   /** The server's clock. */

@@ -243,6 +243,11 @@ export interface BlockView {
   acceptance: Acceptance
   /** This node has voted for it; left out where it has not, or has forgotten. */
   voted?: true
+  /**
+   * Set if the authority's checkpoint at this height made the block final, and this node has no
+   * quorum certificate for it from before. A checkpoint does not record which kind of recovery it was.
+   */
+  checkpointHeight?: number
 }
 
 /** The recent part of the block tree: every block at or above `from`, parents before children, at most CHAIN_VIEW_BLOCKS. */

@@ -1,10 +1,11 @@
 <script lang="ts">
   import type { ClassBoard } from '../../bridge/classroom'
   import { classText as c } from '../i18n/classroom'
+  import { pauseText } from '../i18n/pause'
   import Blocks from './Blocks.svelte'
   import Halves from './Halves.svelte'
   import Pupils from './Pupils.svelte'
-  import { headline, isThisMachine } from './reading'
+  import { headline, isThisMachine, pauseDetail } from './reading'
   import Result from './Result.svelte'
   import WayIn from './WayIn.svelte'
 
@@ -30,6 +31,7 @@
     {#if !isEmpty}<WayIn {board} size={isIdle && here.length <= ROOMY ? 'roomy' : 'small'} />{/if}
   </header>
   <main>
+    {#if board.paused}<p class="paused" role="status"><strong>{pauseText.heading}</strong> {pauseDetail(board.paused.missing, board.namesHidden)}</p>{/if}
     {#if board.experiment?.halves}
       <Halves {board} halves={board.experiment.halves} />
     {:else if board.outcome || board.question?.counts}
@@ -88,6 +90,14 @@
   .notice {
     color: var(--accent);
     font-weight: 700;
+  }
+  .paused {
+    max-width: none;
+    padding: 0.5em 0.8em;
+    border: 2px solid var(--warn);
+    border-radius: 0.6em;
+    background: var(--warn-soft);
+    font-size: 1.7em;
   }
   main {
     display: grid;

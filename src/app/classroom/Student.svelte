@@ -2,6 +2,7 @@
   import { onDestroy } from 'svelte'
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
+  import { pauseText } from '../i18n/pause'
   import { classOrder } from '../memes/classOrder.svelte'
   import { eraseAgent } from '../state/node/replace'
   import { markAt } from '../marks/marks'
@@ -9,7 +10,7 @@
   import { Deeds } from './deeds.svelte'
   import { KNOWN, PupilLine } from './pupilLine.svelte'
   import Result from './Result.svelte'
-  import { headline, lostText } from './reading'
+  import { headline, lostText, pauseDetail } from './reading'
 
   /** The class on a student's page: one thing at a time. */
   let { isTaught = $bindable() }: { isTaught: boolean } = $props()
@@ -81,6 +82,7 @@
       <span class="me"><Mark known={markAt(me.place)} size="30px" eyes="open" /> <strong translate="no">{me.name}</strong></span>
     </header>
     {#if line.isLost}<p class="caution" role="status">{lostText(board)}</p>{/if}
+    {#if running && board.paused}<p class="caution" role="status">{pauseText.heading} {pauseDetail(board.paused.missing)}</p>{/if}
     {#if board.isOver}
       {#await import('./Certificate.svelte') then { default: Certificate }}<Certificate {board} guessed={deeds.guessed} />{/await}
     {:else if isNew}

@@ -6,6 +6,7 @@
   import type { ClassLine } from './classLine.svelte'
   import { Past } from './past.svelte'
   import { isThisMachine, lostText, resultText } from './reading'
+  import PausedRoom from './PausedRoom.svelte'
   import Sides from './Sides.svelte'
   import Students from './Students.svelte'
   import TeacherMemes from './TeacherMemes.svelte'
@@ -102,6 +103,7 @@
     </section>
   {/if}
   <main>
+    {#if board.paused}<PausedRoom missing={board.paused.missing} onrestart={() => wish({ kind: 'restart' })} onnewroom={() => (isAsking = true)} />{/if}
     <section class="card lesson" aria-label={c.lesson}>
       <ol class="steps">
         {#each c.steps as name, i (name)}<li class={{ now: step === i + 1 }} aria-current={step === i + 1 ? 'step' : undefined}>

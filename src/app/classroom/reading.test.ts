@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { classText } from '../i18n/classroom'
-import { resultText, rightAnswer } from './reading'
+import { pauseDetail, resultText, rightAnswer } from './reading'
 
 const half = finals => ({ voters: 3, blocks: [], finals, dropped: null })
 const outcome = change => ({
@@ -16,6 +16,16 @@ const outcome = change => ({
   voters: 7,
   needed: 5,
   ...change
+})
+
+it('explains that a checkpoint, and no quorum, ended the wait when a third was out', () => {
+  const seen = outcome({ name: 'third', hadCheckpoint: true })
+  expect([rightAnswer(seen), resultText(seen).more]).toEqual([1, classText.results.checkpoint])
+})
+
+it('counts the missing validators when names are off the wall', () => {
+  expect(pauseDetail(['Ada', 'Ben'])).toMatch(/^Ada and Ben are missing/)
+  expect(pauseDetail(['Ada', 'Ben'], true)).toMatch(/^2 validators are missing/)
 })
 
 describe('what the class learns is what the room did', () => {

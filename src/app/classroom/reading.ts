@@ -1,6 +1,7 @@
 /** What a class learns from what its room did: each answer is read from the run, and none is written down before. */
 import type { ClassBoard, Outcome, Pupil } from '../../bridge/classroom'
 import { classText as c } from '../i18n/classroom'
+import { pauseText } from '../i18n/pause'
 
 /** So many usual pauses in a row are a wait that people notice. */
 const NOTICED = 2.2
@@ -8,9 +9,10 @@ const NOTICED = 2.2
 const SLOWED = 1.5
 
 /** 0: as ever; 1: some took longer; 2: nothing became final. */
-function effectOn({ finals, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
+function effectOn({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
   // An experiment that was ended at once shows nothing else.
   if (finals === 0) return 2
+  if (hadCheckpoint === true) return 1
   const usual = usualMs ?? lastedMs / finals
   return longestMs > NOTICED * usual ? 1 : 0
 }
@@ -38,7 +40,10 @@ export function resultText(outcome: Outcome): { heading: string; more: string } 
   if (name === 'pause') return { heading: results.pause, more: '' }
   if (name === 'lie') return { heading: outcome.convicted > 0 ? results.liar : results.noLiar, more: c.convicted(outcome.convicted) }
   if (name === 'slow') return { heading: [results.slowAll, results.slowNone, results.slowTurn][rightAnswer(outcome)!]!, more: '' }
-  return { heading: [results.same, results.longer, results.none][effectOn(outcome)]!, more: results.splitMore(needed, voters) }
+  return {
+    heading: [results.same, results.longer, results.none][effectOn(outcome)]!,
+    more: outcome.hadCheckpoint === true ? results.checkpoint : results.splitMore(needed, voters)
+  }
 }
 
 /** The biggest words on every screen of a class. */
@@ -55,6 +60,10 @@ export function headline(board: ClassBoard): { heading: string; more: string } {
   const here = pupils.filter(({ state }) => state !== 'gone').length
   return { heading: c.here(here), more: board.address === '' ? c.anotherTab : c.open }
 }
+
+/** Who is missing from a paused room, and what ends the pause. */
+export const pauseDetail = (missing: readonly string[], namesHidden = false): string =>
+  `${namesHidden ? pauseText.missingCount(missing.length) : pauseText.missing(missing)} ${pauseText.resumes}`.trim()
 
 /** Nobody else can open such an address. */
 export const isThisMachine = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)

@@ -10,6 +10,7 @@
   import { clockTime } from '../logic/format'
   import type { Line } from '../logic/line'
   import { shownStatus, STATUS_ICON, votesSeen } from '../logic/blockStatus'
+  import { statusText } from '../logic/statusText'
   import type { TreeCell, TreeRow } from '../logic/tree'
   import Mark from './Mark.svelte'
 
@@ -45,8 +46,8 @@
             data-status={status}
             data-mine={me === cell.block.proposer}
             style:left="{cell.lane * LANE_PX + (LANE_PX - 44) / 2}px"
-            aria-label="{t.block(row.height)}, {cell.block.proposerName}, {t.blockStatus[status]}"
-            title="{cell.block.proposerName}, {t.blockStatus[status]}"
+            aria-label="{t.block(row.height)}, {cell.block.proposerName}, {statusText(cell.block, status)}"
+            title="{cell.block.proposerName}, {statusText(cell.block, status)}"
           >
             <Mark publicKey={cell.block.proposer} size="18px" /><span class="sign" data-status={status} aria-hidden="true">{STATUS_ICON[status]}</span>
           </a>
@@ -56,8 +57,8 @@
         {#if main}
           <strong translate="no">{main.block.proposerName}</strong>
           <span class="muted"
-            >{t.blockStatus[main.block.status]}{#if row.hidden > 0}, <span aria-hidden="true">{chainText.hidden(row.hidden)}</span><span class="visually-hidden"
-                >{chainText.hiddenLabel(row.hidden, row.height)}</span
+            >{statusText(main.block, main.block.status)}{#if row.hidden > 0}, <span aria-hidden="true">{chainText.hidden(row.hidden)}</span><span
+                class="visually-hidden">{chainText.hiddenLabel(row.hidden, row.height)}</span
               >{/if}</span
           >
           <span class="more muted">{votesSeen(main.block) ? blockText.weight(main.block.notarisedWeight, main.block.totalWeight) : ''}</span>

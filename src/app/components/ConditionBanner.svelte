@@ -1,9 +1,11 @@
 <script lang="ts">
   import { conditionText as text } from '../i18n/conditions'
+  import { pauseText } from '../i18n/pause'
   import { whyText } from '../i18n/why'
   import { useApp } from '../context'
   import { absentAuthority, presentAndMissing } from '../logic/governance'
   import { conditionOf, type Condition } from '../logic/condition'
+  import { missingInPause } from '../logic/pause'
   import { waysOut, type WayOut } from '../logic/wayOut'
   import Why from './Why.svelte'
 
@@ -12,14 +14,24 @@
   /** The screens under You. */
   const YOURS = new Set(['agent', 'alliances', 'miner', 'node'])
   /** What the room's answer to "Why?" explains. */
-  const ABOUT_ROOM = new Set<Condition['kind']>(['no-quorum', 'called', 'standstill', 'cut'])
+  const ABOUT_ROOM = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
   let browserOnline = $state(navigator.onLine)
 
   const condition = $derived.by((): Condition => {
-    const { status, chain, peers, storage, info, lastPeerAt } = session.node
+    const { status, agents, chain, peers, storage, info, lastPeerAt } = session.node
     if (!session.live || !status || session.tab.left !== null) return { kind: 'fine' }
     const lonelyMs = lastPeerAt === 0 ? 0 : Math.max(0, clock.seconds - lastPeerAt)
-    return conditionOf({ status, chain, peers, storage, validation: info?.validation ?? null, browserOnline, lonelyMs, sleptMs: clock.sleptMs })
+    return conditionOf({
+      status,
+      chain,
+      peers,
+      storage,
+      validation: info?.validation ?? null,
+      browserOnline,
+      lonelyMs,
+      sleptMs: clock.sleptMs,
+      missingInPause: missingInPause(status, agents, clock.seconds)
+    })
   })
   $effect(() => {
     if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.awake()
@@ -36,14 +48,14 @@
   const ACTS: Record<WayOut, string | (() => unknown)> = {
     reload: () => location.reload(),
     reconnect: () => session.tab.cut([]),
-    'go-on': () => (overlay.open = 'reanchor'),
+    'force-restart': () => (overlay.open = 'reanchor'),
     'open-tab': `${location.pathname}${location.search}#/`,
-    'start-anew': '#/node',
+    'new-room': () => (overlay.open = 'newRoom'),
     invite: () => (overlay.open = 'invite'),
     'save-key': '#/node',
     storage: '#/node'
   }
-  const DIALOGS = new Set<WayOut>(['go-on', 'invite'])
+  const DIALOGS = new Set<WayOut>(['force-restart', 'new-room', 'invite'])
   const waiting = $derived(missing.length === 0 ? '' : whyText.room.waitingFor(missing.slice(0, NAMED), missing.length - NAMED))
   const since = $derived.by(() => {
     const stalledSince = session.node.status?.stalledSince ?? null
@@ -64,6 +76,11 @@
         return text.syncing(c.behind)
       case 'fetching':
         return text.fetching(c.sync)
+      case 'paused': {
+        const { reason, reasonCode } = session.node.status!
+        if (reasonCode === 'called') return `${pauseText.heading} ${reason}`
+        return `${pauseText.heading} ${whyText.room.nothingFinal(since)}. ${pauseText.missing(c.missing)} ${pauseText.resumes}`
+      }
       case 'no-quorum':
         return `${whyText.room.banner(since, c.needed - c.present, c.needed, c.weight)} ${waiting}`
       case 'called':
@@ -103,8 +120,11 @@
           {#if typeof act === 'string'}
             <a class="button" href={act} target={way === 'open-tab' ? '_blank' : null} rel={way === 'open-tab' ? 'noopener' : null}>{text.ways[way]}</a>
           {:else}
-            <button class={['button', i === 0 && 'primary']} type="button" onclick={act} aria-haspopup={DIALOGS.has(way) ? 'dialog' : null}
-              >{text.ways[way]}</button
+            <button
+              class={['button', i === 0 && condition.kind !== 'paused' && 'primary']}
+              type="button"
+              onclick={act}
+              aria-haspopup={DIALOGS.has(way) ? 'dialog' : null}>{text.ways[way]}</button
             >
           {/if}
         {/each}

@@ -1,24 +1,25 @@
 <script lang="ts">
   import { t } from '../i18n'
-  import { roomText } from '../i18n/room'
+  import { pauseText } from '../i18n/pause'
   import { useApp } from '../context'
   import { presentAndMissing, quorumGone } from '../logic/governance'
   import Dialog from './Dialog.svelte'
 
-  /** By the room's authority, while there is no quorum: this chain counts, and those who are here vote. Says first what that costs. */
+  /** Lets the authority force a restart of a stalled room, after stating the risk. */
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
-  /** Names told in a sentence. */
-  const NAMED = 6
+  const text = pauseText.restart
+  const status = $derived(session.node.status)
   const people = $derived(presentAndMissing(session.node.agents))
-  const names = (agents: readonly { name: string }[]) => agents.slice(0, NAMED).map(({ name }) => name)
-  const more = (agents: readonly unknown[]) => Math.max(0, agents.length - NAMED)
-  const stalled = $derived(session.node.status !== null && quorumGone(session.node.status))
+  const missing = $derived((status?.paused ?? people).missing)
+  const present = $derived(people.present.filter(agent => !missing.some(({ publicKey }) => publicKey === agent.publicKey)))
+  const names = (agents: readonly { name: string }[]) => agents.map(({ name }) => name)
+  const stalled = $derived(status !== null && (status.paused !== null || quorumGone(status)))
   let done = $state(false)
   let error = $state('')
 
-  async function goOn() {
+  async function restart() {
     const result = await session.tab.submit({ kind: 'reanchor' })
     // Asked for a second time, or by a second tab with the same key: it is done already.
     done = result.ok || result.code === 'duplicate'
@@ -26,21 +27,21 @@
   }
 </script>
 
-<Dialog title={roomText.reanchor.title} {onclose}>
+<Dialog title={text.title} {onclose}>
   {#if done || !stalled}
-    <p role="status">{done ? roomText.reanchor.done : roomText.reanchor.over}</p>
+    <p role="status">{done ? text.done : text.over}</p>
     <div class="actions"><button class="button" type="button" onclick={onclose}>{t.close}</button></div>
   {:else}
-    {#if people.missing.length > 0}<p class="strong">{roomText.reanchor.missing(names(people.missing), more(people.missing))}</p>{/if}
-    <p>{people.present.length === 0 ? roomText.reanchor.alone : roomText.reanchor.here(names(people.present), more(people.present))}</p>
+    {#if missing.length > 0}<p class="strong">{pauseText.missing(names(missing))}</p>{/if}
+    <p>{present.length === 0 ? text.alone : text.present(names(present))}</p>
     <ul class="stack">
-      {#each roomText.reanchor.means as sentence (sentence)}<li>{sentence}</li>{/each}
+      {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}
     </ul>
-    <p>{roomText.reanchor.first}</p>
+    <p>{text.advice}</p>
     <p class="error" role="alert">{error}</p>
     <div class="actions">
-      <button class="button" type="button" onclick={onclose}>{roomText.reanchor.wait}</button>
-      <button class="button danger" type="button" onclick={goOn}>{roomText.reanchor.do}</button>
+      <button class="button" type="button" onclick={onclose}>{text.wait}</button>
+      <button class="button danger" type="button" onclick={restart}>{text.confirm}</button>
     </div>
   {/if}
 </Dialog>

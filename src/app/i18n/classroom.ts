@@ -24,7 +24,7 @@ const experiments: Readonly<Record<ExperimentName, { name: string; about: string
   },
   third: {
     name: 'Knock a third out',
-    about: 'As many as no room bears',
+    about: 'Too many for a quorum',
     ask: 'A third of us is out at once. Do blocks still become final?',
     options: ['Yes, as ever', 'Yes, but some take longer', 'No'],
     now: 'A third of us is out.',
@@ -126,6 +126,7 @@ export const classText = {
     split: (finals: readonly [number, number]) =>
       finals[0] === 0 && finals[1] === 0 ? 'Neither half could.' : finals[0] > 0 && finals[1] > 0 ? 'Both halves could.' : 'Only the bigger half could.',
     splitMore: (needed: number, voters: number) => `It takes more than two thirds of all votes: ${needed} of ${voters}.`,
+    checkpoint: 'The others were too few for a quorum. Blocks became final again only after a checkpoint had replaced the missing validators.',
     none: 'Nothing became final.',
     longer: 'Blocks became final, but some took longer.',
     same: 'Blocks became final as ever.',

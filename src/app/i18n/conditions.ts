@@ -3,6 +3,7 @@ import type { SyncingView } from '../../bridge/views'
 import { byteSize, duration } from '../logic/format'
 import type { WayOut } from '../logic/wayOut'
 import { plural } from './en'
+import { pauseText } from './pause'
 
 /** Whole minutes, or hours where there are many: as people say by how much a clock is wrong. */
 const byHowMuch = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour'))
@@ -11,7 +12,7 @@ export const conditionText = {
   clock: (roomAheadMs: number, isPhone: boolean) =>
     `This ${isPhone ? 'phone' : 'computer'}’s clock is ${byHowMuch(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node goes by the room’s.`,
   offline: (ms: number) =>
-    `This device is offline${ms < 1000 ? '' : `, and has heard nobody for ${duration(ms)}`}. Your own node goes on alone, and catches up when the network is back.`,
+    `This device is offline${ms < 1000 ? '' : `, and has heard nobody for ${duration(ms)}`}. Your node catches up when the network is back.`,
   asleep: (sleptMs: number, behind: number) => `This tab slept ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
   syncing: (behind: number) => (behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the others.'),
   fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>
@@ -29,9 +30,9 @@ export const conditionText = {
   ways: {
     reload: 'Reload',
     reconnect: 'Reconnect',
-    'go-on': 'Go on with those who are here…',
+    'force-restart': pauseText.restart.open,
     'open-tab': 'Open another tab',
-    'start-anew': 'Or start anew',
+    'new-room': pauseText.newRoom,
     invite: 'Invite someone',
     'save-key': 'Save your key',
     storage: 'See storage'

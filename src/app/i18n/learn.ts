@@ -100,7 +100,8 @@ export const CHAPTERS: readonly Chapter[] = [
       'As long as fewer than a third of the votes lie, two different blocks of one height cannot both become final: their quorums would share an honest validator, and that one does not vote for both.',
       'A liar can be silent, be late, withhold its own block, or say that it dislikes everything. That costs time.',
       'It can sign two blocks for one place, or votes that exclude each other. That is proof against itself: whoever sees both sends it in, and the liar loses its seat, its deposit and half of its balance.',
-      'It cannot spend what is not its own, change a block without changing its name, or move what is final. If a third or more are gone, nothing becomes final until enough are back, or until whoever opened the room goes on without them.'
+      'It cannot spend what is not its own, change a block without changing its name, or move what is final. If a third or more are gone, nothing becomes final until enough are back, or until the room’s authority replaces them with a checkpoint.',
+      'The authority does that by itself only when enough validators have promised to stop voting. In an open room, one liar among them can be enough to fork the chain. A restart that the operator forces guarantees nothing. The Node screen states this room’s tolerance.'
     ],
     figures: room => [
       ['Liars that do no harm here', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],

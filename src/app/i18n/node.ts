@@ -121,12 +121,12 @@ export const nodeText = {
   eraseNote: 'Deletes its key and its chain from this browser.',
   eraseTitle: (name: string) => `Erase ${name}?`,
   eraseText: 'Key, votes and blocks of this agent are deleted from this browser. Without a saved key nobody can bring it back.',
-  newNetwork: 'Start a new network here',
-  newNetworkNote: 'For when the others of this network do not come back.',
-  newNetworkTitle: 'Start a new network?',
+  newNetwork: 'Start a new room here',
+  newNetworkNote: 'For when the other members of this room do not return.',
+  newNetworkTitle: 'Start a new room?',
   newNetworkText:
-    'This tab becomes the founder of a new network and gets a new name. The present network’s chain and keys stay in this browser: its room link leads back to it. Other open tabs stay in it until they are reloaded.',
-  newNetworkDo: 'Start anew',
+    'This tab becomes the founder of a new room and gets a new name. The present room’s chain and keys stay in this browser, and its link leads back to it. Other open tabs stay in it until they are reloaded.',
+  newNetworkDo: 'Start a new room',
   eraseDo: 'Erase for good',
   eraseKeep: 'Save the key first',
   erased: 'Erased.'

@@ -75,9 +75,9 @@ export const proofText = {
     descendant: 'Its child',
     signature: 'Signature',
     quorum: 'More than two thirds',
-    anchor: 'The authority’s anchor',
+    anchor: 'The authority’s checkpoint',
     link: 'Link to what was trusted',
-    checkpoint: 'The checkpoint',
+    checkpoint: 'The trusted starting block',
     genesis: 'Genesis to network id'
   } satisfies Record<StepKind, string>,
   /** @param below the hash that comes from below */

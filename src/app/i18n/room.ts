@@ -4,10 +4,12 @@
  */
 import type { RoomRules } from '../../bridge/views'
 import { duration, interval } from '../logic/format'
-import { listed, plural } from './en'
+import { plural } from './en'
 
 /** `Thursday 24 December`. */
 const utcDay = (ms: number): string => new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
+
+const BELOW_A_THIRD = 'Final blocks survive all crashes and partitions, and Byzantine weight below a third.'
 
 export const roomText = {
   card: {
@@ -34,24 +36,38 @@ export const roomText = {
     } satisfies Record<RoomRules['membership'], [string, string]>,
     authority: 'Authority',
     nobody: 'nobody',
-    may: 'May change the family and its pace (blocks every 5 seconds are easier to explain), and go on without those who are missing when there is no quorum.',
-    mayInvite: 'May invite members, change the family, and go on without those who are missing when there is no quorum.',
+    may: 'May change the family and its pace (blocks every 5 seconds are easier to explain), and replace missing validators when there is no quorum.',
+    mayInvite: 'May invite members, change the family, and replace missing validators when there is no quorum.',
     nobodyMay: 'The rules stay as they are, unless a quorum of the voters changes them.',
-    leak: 'Without a quorum',
-    leakOff: 'stands still',
-    leakOffNote: 'Nothing becomes final until enough voters are back, however long that takes.',
-    leakOffAuthority: 'Nothing becomes final until enough voters are back, or the authority goes on without them.',
-    carriesOn: 'goes on by itself',
-    carriesOnNote:
-      'When voters leave, the authority’s node names those who are here as soon as it is certain that nobody goes on elsewhere: at once when they close their tabs, within some seconds when a few vanish, and when most do, after a silence of two minutes unless it was started with another time.',
-    leakOn: (heights: number, intervalMs: number) => `goes on after ${heights} heights, about ${duration(heights * intervalMs)}`,
-    leakOnNote:
-      'Then those who are here vote alone, if they are more than half of those who have not said goodbye (in rooms of version 3: at least a third). If the others were not gone but cut off for longer than that, and do the same, there are two chains afterwards that never become one again.',
+    recovery: 'Recovery',
+    /** For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL. */
+    recoveries: {
+      none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
+      proven: [
+        'proven',
+        'The authority replaces missing validators once so many have promised to stop voting that the rest cannot form a quorum, even with Byzantine help. Otherwise the room pauses.',
+        BELOW_A_THIRD
+      ],
+      'crash-safe': [
+        'crash-safe',
+        'The authority replaces missing validators once a third of the weight has promised to stop voting. Otherwise the room pauses.',
+        'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain.'
+      ]
+    } satisfies Record<RoomRules['recovery'], [string, string, string]>,
+    leak: (heights: number, intervalMs: number) => [
+      `leak after ${heights} heights, about ${duration(heights * intervalMs)}`,
+      'The validators that are present then vote alone, if they are more than half of those that have not said goodbye (in rooms of version 3: at least a third).',
+      'No guarantee once a partition outlasts the leak and any member, even an honest one, has been on both sides.'
+    ],
+    tolerance: 'Tolerance',
+    byzantine: 'A Byzantine validator is one that breaks the rules.',
+    forced: 'Forced restart',
+    forcedTolerance: 'No guarantee: blocks finalised elsewhere are lost.',
+    trusted: 'The authority is trusted, since it can force a restart.',
     scheduled: (name: string, height: number, blocks: number) =>
       `Decided: ${name} from #${height} on, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
     change: 'Change the family…',
-    admit: 'Invite a member…',
-    reanchor: 'Go on with those who are here…'
+    admit: 'Invite a member…'
   },
   family: {
     title: 'Change the family',
@@ -100,22 +116,5 @@ export const roomText = {
     sent: (name: string) => `The invitation of ${name} is on its way into a block.`,
     done: (name: string) => `${name} is on the list, and a member as soon as its node is here.`,
     another: 'Invite another'
-  },
-  reanchor: {
-    title: 'Go on with those who are here?',
-    missing: (names: string[], more: number) =>
-      `${listed(names, more)} ${names.length + more === 1 ? 'is' : 'are'} missing, and without them nothing can be decided.`,
-    alone: 'Nobody else is here: you would vote alone.',
-    here: (names: string[], more: number) => `From now on you and ${listed(names, more)} would vote.`,
-    means: [
-      'The chain as you see it becomes final, signed by you as the authority of this room. Everybody is told.',
-      'Whoever is missing can come back: their node follows this chain.',
-      'If the missing ones have gone on without you and made other blocks final, the room is split for good: their nodes refuse this chain.'
-    ],
-    first: 'If they may come back soon, wait: then nothing has to be given up.',
-    do: 'Go on without them',
-    wait: 'Wait',
-    done: 'Done. This chain counts from now on.',
-    over: 'Enough voters are back: there is nothing to do.'
   }
 }

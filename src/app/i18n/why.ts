@@ -9,6 +9,8 @@ const votes = (have: number, all: number) => `${have} of ${plural(all, 'vote')}`
 const TODAY_MS = 12 * 3_600_000
 const missing = (count: number) => (count === 1 ? 'One vote is missing' : `${count} votes are missing`)
 
+const nothingFinal = (since: string | null) => (since === null ? 'Nothing becomes final' : `Nothing has become final since ${since}`)
+
 export const whyText = {
   /** `14:03`, or with its day. */
   time: (at: number, now: number) =>
@@ -40,8 +42,10 @@ export const whyText = {
     countedLater: (height: number) => `It became final together with block #${height}, which builds on it.`,
     uncounted: 'Enough voted for it.',
     uncountedNote: 'This tab came later and took over the result with its proof. It has no list of those who voted.',
-    final: 'So it is final. Nobody can take it back.',
-    finalNote: 'Another block could only get as many votes if more than a third of them were given twice, and that is found out.',
+    final: 'So it is final.',
+    byCheckpoint: 'The room had no quorum, so its authority signed a checkpoint.',
+    forcedNote: 'The room’s authority is trusted: a restart that it forces without this block would discard it.',
+    finalNote: 'Another block could only get as many votes if at least a third of them were given twice, and that is found out.',
     notYet: (have: number, all: number, need: number) => `${votes(have, all)} are there, and it takes ${need}.`,
     notYetSentence: (count: number, need: number, all: number) => `${missing(count)}. It takes ${need} of ${all}.`,
     second: 'It has won its place. Now everybody says that they voted for no other.',
@@ -63,6 +67,7 @@ export const whyText = {
     need: (need: number, all: number) => `A final block takes ${votes(need, all)}.`,
     needNote: 'That is more than two thirds. So two parts of a room that cannot hear each other never decide differently.',
     here: (have: number, all: number) => `${have} of ${all} are here.`,
+    tooFewVote: 'Enough validators were heard from, but too few of them vote.',
     called: (name: string) => `${name} asked who is still here, and went away before it could go on.`,
     calledNote: 'Whoever answers promises to wait for it. Without that promise, the room could go on in two ways at once.',
     then: 'Once enough are here, the waiting blocks become final by themselves.',
@@ -71,19 +76,21 @@ export const whyText = {
     openTab: 'open another tab: it takes one of the missing places.',
     cut: 'You cut yourself off, so nobody hears your votes, and you hear none.',
     reconnect: 'press “Reconnect” on the Live screen. Your blocks and those of the others then come together.',
-    goOn: 'wait for them, or go on with those who are here.',
+    goOn: 'wait for them, or force a restart with those present.',
+    nothingFinal,
     banner: (since: string | null, count: number, need: number, all: number) =>
-      `${since === null ? 'Nothing becomes final' : `Nothing has become final since ${since}`}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` It takes ${need} of ${all}.`}`,
+      `${nothingFinal(since)}: ${missing(count).toLowerCase()}.${all === 1 ? '' : ` It takes ${need} of ${all}.`}`,
     standstill: (since: string) => `No new final block has come here since ${since}.`,
     standstillSentence: 'No new final block comes here.',
     unseen: 'What it waits for cannot be seen from here.',
     unseenNote: 'A light node checks final blocks. It hears of no votes, so it does not know which are missing.',
     waitingFor: (names: string[], more: number) => `Waiting for ${listed(names, more)}.`,
-    you: 'You opened this room, so you can go on without them. Whoever comes back follows your chain.',
-    couldGoOn: (name: string) => `${name} opened this room and could go on without them.`,
+    you: 'You opened this room, so you can force a restart without them. Blocks finalised elsewhere in the meantime would be lost.',
+    couldGoOn: (name: string) => `${name} opened this room and could force a restart without them, which may lose final blocks.`,
     goesOn: (name: string) =>
-      `${name} opened this room, and that node goes on without them by itself once it is safe: as a rule within seconds, after two minutes if most have vanished without a word.`,
-    whenBack: (name: string) => `${name} opened this room and is away. It goes on as soon as ${name} is back, or enough of the others are.`,
+      `${name} opened this room. It replaces them by itself only if enough validators are here to prove that the missing ones cannot finalise blocks elsewhere. Otherwise the room pauses until they return or its operator forces a restart.`,
+    whenBack: (name: string) =>
+      `${name} opened this room and is away. The room resumes when enough validators return, and fewer may be enough once ${name} is back.`,
     nextTab: (name: string) => `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and the room goes on.`,
     nobodyCould: 'Nobody opened this room alone, so nobody can go on without them.',
     leaks: (heights: number) =>

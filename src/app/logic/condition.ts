@@ -11,6 +11,8 @@ export type Condition =
   | { kind: 'asleep'; sleptMs: number; behind: number }
   | { kind: 'syncing'; behind: number }
   | { kind: 'fetching'; sync: SyncingView }
+  /** The room has stalled and no automatic recovery has followed. `missing` has names. */
+  | { kind: 'paused'; missing: readonly string[] }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
   /** Everybody has answered the room's authority, which is gone. */
   | { kind: 'called'; reason: string }
@@ -36,6 +38,8 @@ export interface ConditionInput {
   lonelyMs: number
   /** Length of the last sleep of this tab while it has not caught up since, else 0. */
   sleptMs: number
+  /** The result of `missingInPause`. */
+  missingInPause: readonly string[] | null
 }
 
 /** From this share of the quota on the node must prune, and the page says so. */
@@ -51,6 +55,7 @@ export function conditionOf(input: ConditionInput): Condition {
   if (input.sleptMs > 0 && behind > 0) return { kind: 'asleep', sleptMs: input.sleptMs, behind }
   if (status.syncing !== null) return { kind: 'fetching', sync: status.syncing }
   if (status.reasonCode === 'syncing') return { kind: 'syncing', behind }
+  if (input.missingInPause !== null && !isCutOff(peers)) return { kind: 'paused', missing: input.missingInPause }
   if (storage?.kind === 'memory') return { kind: 'storage-denied' }
   if (storage?.usedBytes != null && storage.quotaBytes !== null && storage.usedBytes > storage.quotaBytes * STORAGE_FULL_SHARE) {
     return { kind: 'storage-full', usedBytes: storage.usedBytes, quotaBytes: storage.quotaBytes }

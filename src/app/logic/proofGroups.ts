@@ -110,6 +110,10 @@ export function blockHeight({ proved }: ProofReport): number | null {
   return proved !== null && /^blocks\/(?:recent|history\/\d+)\/\d+$/.test(proved.path) ? (proved.value as { height: number }).height : null
 }
 
+/** The hash of a proved transaction's block, or the height of a proved block record. */
+export const provedBlock = (report: ProofReport): string | number | null =>
+  report.proved?.kind === 'transaction' ? report.proved.path.split('/')[0]! : blockHeight(report)
+
 /** Rows of the table of what is proved; at most so many of a long list. */
 export function provedRows(report: ProofReport, amount: (milli: string) => string, most = 24): { name: string; text: string }[] {
   const { proved } = report

@@ -25,6 +25,7 @@ describe('condition of a live node: one sentence, worst first', () => {
     browserOnline: true,
     lonelyMs: 0,
     sleptMs: 0,
+    missingInPause: null,
     ...change
   })
   const kind = (change: Parameters<typeof input>[0]) => conditionOf(input(change)).kind
@@ -42,6 +43,8 @@ describe('condition of a live node: one sentence, worst first', () => {
   it('tells that nobody is there', () => expect(kind({ peers: [], statusOf: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
   it('tells how many of how many are here without a quorum', () =>
     expect(conditionOf(input({ statusOf: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
+  it('reports a pause before storage problems, which only some screens show', () =>
+    expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOf: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
   it('has no quorum sentence at exactly the quorum', () => expect(kind({ statusOf: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
   it('says whom a room with enough voters waits for', () => {
     const statusOf = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const

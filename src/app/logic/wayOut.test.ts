@@ -17,13 +17,15 @@ describe('what a person can press when nothing becomes final', () => {
     for (const i of [0, 4, null]) expect(offered('no-quorum', i, missing)).toEqual([])
     for (const kind of ['called', 'standstill']) expect(offered(kind, 4)).toEqual([])
   })
-  it('is going on without them for the one who opened the room, once its node has given up waiting', () => {
-    expect(offered('no-quorum', own, missing)).toEqual(['go-on'])
-    expect(offered('no-quorum', own, { ...missing, reasonCode: 'eligible' })).toEqual([])
+  it('is a forced restart for the authority alone, and only once the room is paused', () => {
+    expect(offered('paused', own, missing)).toEqual(['force-restart'])
+    expect(offered('paused', 4, missing)).toEqual([])
+    expect(offered('no-quorum', own, missing)).toEqual([])
   })
   it('is another tab where the room lives in one browser, whoever is awaited', () => {
-    expect(offered('no-quorum', own, missing, true)).toEqual(['go-on', 'open-tab'])
-    expect(offered('no-quorum', 4, missing, true)).toEqual(['open-tab', 'start-anew'])
+    expect(offered('paused', own, missing, true)).toEqual(['open-tab', 'force-restart', 'new-room'])
+    expect(offered('paused', 4, missing, true)).toEqual(['open-tab', 'new-room'])
+    expect(offered('no-quorum', 4, missing, true)).toEqual(['open-tab'])
     expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
     expect(offered('standstill', 0, {}, true)).toEqual([])
   })

@@ -1,9 +1,9 @@
 /** What a person can press when something is wrong with the live node: only what helps, and nothing where others have to act. */
 import type { AgentView, Status } from '../../bridge/views'
 import type { Condition } from './condition'
-import { absentAuthority, quorumGone } from './governance'
+import { absentAuthority } from './governance'
 
-export type WayOut = 'reload' | 'reconnect' | 'go-on' | 'open-tab' | 'start-anew' | 'invite' | 'save-key' | 'storage'
+export type WayOut = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'new-room' | 'invite' | 'save-key' | 'storage'
 
 export interface Place {
   status: Status
@@ -21,9 +21,11 @@ export function waysOut({ kind }: Condition, { status, agents, ownNetwork }: Pla
     case 'cut':
       return ['reconnect']
     // A newcomer gets a vote by a block that is final: whoever is invited now changes nothing.
-    case 'no-quorum': {
-      const goOn: WayOut[] = authority?.mine === true && quorumGone(status) ? ['go-on'] : []
-      return ownNetwork ? [...goOn, 'open-tab', ...(authority?.mine === true ? [] : (['start-anew'] as const))] : goOn
+    case 'no-quorum':
+      return ownNetwork ? ['open-tab'] : []
+    case 'paused': {
+      const restart: WayOut[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
+      return ownNetwork ? ['open-tab', ...restart, 'new-room'] : restart
     }
     // In a browser of its own, the next tab takes the place of the one that is awaited.
     case 'called':

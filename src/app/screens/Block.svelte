@@ -3,12 +3,14 @@
   import type { Result } from '../../bridge/api'
   import { t } from '../i18n'
   import { blockText, chainText } from '../i18n/chain'
+  import { byCheckpointText } from '../i18n/finalisedBy'
   import { useApp } from '../context'
   import { blockHref, blockQuery, memeHref, type Route } from '../routes'
   import { shownStatus, STATUS_ICON } from '../logic/blockStatus'
   import { amountText } from '../logic/amount'
   import { byteSize, clockTime, shortHash } from '../logic/format'
   import { proofLinkText } from '../i18n/proofLink'
+  import { statusText } from '../logic/statusText'
   import { storyText } from '../logic/storyText'
   import Agent from '../components/Agent.svelte'
   import AuditTrail from '../components/AuditTrail.svelte'
@@ -81,7 +83,7 @@
   <header class="card block-frame" data-status={status}>
     <h1 tabindex="-1"><span class="struck">{block ? blockText.heading(block.height) : answer ? blockText.notFound : blockText.loading}</span></h1>
     {#if block}
-      <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</p>
+      <p class="status"><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</p>
       {#if block.height === 0}<p class="story">{blockText.genesis}</p>{:else}<p>
           <span class="muted">{blockText.by}</span>
           <Agent publicKey={block.proposer} name={block.proposerName} mine={session.live && session.view.me?.publicKey === block.proposer} /><ProofLink
@@ -125,9 +127,11 @@
             {blockText.certificate}{#if status === 'final'}<ProofLink subject="state/blocks/validators" what={proofLinkText.validators} />{/if}
           </h2>
           {#if block.notarisation}<Certificate title={blockText.notarisation} {...block.notarisation} />{:else}<p class="muted">
-              {block.finalisation ? blockText.finalisedSooner : blockText.noNotarisation}
+              {block.finalisation && block.checkpointHeight === undefined ? blockText.finalisedSooner : blockText.noNotarisation}
             </p>{/if}
-          {#if block.finalisation}
+          {#if block.checkpointHeight !== undefined}
+            <p><strong>{byCheckpointText.title(block.checkpointHeight)}</strong> {byCheckpointText.note}</p>
+          {:else if block.finalisation}
             <Certificate
               title={blockText.finalisation}
               {...block.finalisation}

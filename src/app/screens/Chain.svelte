@@ -1,12 +1,12 @@
 <script lang="ts">
   import { pastedBlock } from '../../core/pasted'
-  import { t } from '../i18n'
   import { chainText } from '../i18n/chain'
   import { useApp } from '../context'
   import { blockHref } from '../routes'
   import { clockTime, shortHash } from '../logic/format'
   import { blocksWonBy, matchingBlocks } from '../logic/search'
   import { shownStatus, STATUS_ICON, votesSeen } from '../logic/blockStatus'
+  import { statusText } from '../logic/statusText'
   import { layoutTree, TREE_LANES } from '../logic/tree'
   import Agent from '../components/Agent.svelte'
   import BlockTree, { LANE_PX } from '../components/BlockTree.svelte'
@@ -113,7 +113,7 @@
           {@const status = shownStatus(block, view.lines.get(block.height)?.candidates)}
           <tr>
             <td><a class="row-link" href={blockHref(block.hash)}>#{block.height}</a></td>
-            <td class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {t.blockStatus[status]}</td>
+            <td class="status" data-status={status}><span aria-hidden="true">{STATUS_ICON[status]}</span> {statusText(block, status)}</td>
             <td><Agent publicKey={block.proposer} name={block.proposerName} mine={session.live && view.me?.publicKey === block.proposer} /></td>
             <td>{block.rank + 1}</td>
             <td>{votesSeen(block) ? `${block.notarisedWeight} / ${block.totalWeight}` : ''}</td>

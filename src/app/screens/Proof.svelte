@@ -1,15 +1,16 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { fileText, notUnicode } from '../../bridge/fileText'
   import type { ProofReport } from '../../core/proof/check'
   import { pastedBlock, pastedJson } from '../../core/pasted'
   import { useApp } from '../context'
+  import { byCheckpointText } from '../i18n/finalisedBy'
   import { proofText } from '../i18n/proof'
   import { proofHref, type Route } from '../routes'
   import { amountText } from '../logic/amount'
   import { shortHash } from '../logic/format'
   import { pickedFiles } from '../logic/pickedFiles'
-  import { agentSentence, blockHeight, flipByte, isAlterable, provedRows } from '../logic/proofGroups'
+  import { agentSentence, blockHeight, flipByte, isAlterable, provedBlock, provedRows } from '../logic/proofGroups'
   import { saveFile } from '../saveFile'
   import CopyButton from '../components/CopyButton.svelte'
   import Ladder from './proof/Ladder.svelte'
@@ -41,6 +42,20 @@
     if (report?.proved?.kind !== 'state') return proofText.what.head
     const block = blockHeight(report)
     return block === null ? (agentSentence(report, amountText) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
+  })
+
+  /** A proof shows that a block is final, but only a node of its network knows how it became final. */
+  let finalisedBy = $state('')
+  $effect(() => {
+    finalisedBy = ''
+    const proved = own && report?.ok ? provedBlock(report) : null
+    if (proved === null) return
+    let isCurrent = true
+    void untrack(() => session.block(proved)).then(found => {
+      if (isCurrent && found.ok && found.value.checkpointHeight !== undefined)
+        finalisedBy = byCheckpointText.provedBlock(found.value.height, found.value.checkpointHeight)
+    })
+    return () => (isCurrent = false)
   })
 
   const connection = session.backend.openProof()
@@ -197,6 +212,8 @@
       <h2>{report.ok ? proofText.holds : proofText.broken}</h2>
       {#if report.ok}
         <p>{proofText.verdict(what, report.height ?? 0, report.steps.length)}</p>
+        {#if finalisedBy !== ''}<p>{finalisedBy}</p>{/if}
+        {#if report.steps.some(({ kind }) => kind === 'anchor')}<p>{byCheckpointText.inProof}</p>{/if}
         <p class="muted small">
           {report.checkpoint
             ? proofText.fromCheckpoint(report.checkpoint.height)

@@ -1,5 +1,6 @@
 /** Why a block won, why it is not final yet, or why it lost: read off the block, its votes and the line of its height. */
 import type { BlockDetail, BlockView, FamilyRules, Status } from '../../bridge/views'
+import { byCheckpointText } from '../i18n/finalisedBy'
 import { whyText } from '../i18n/why'
 import { shownStatus, votesSeen } from '../logic/blockStatus'
 import { familyText } from '../logic/families'
@@ -42,8 +43,16 @@ export function aboutBlock(facts: BlockFacts): Answer {
     const sentence = instead === null ? title : storyText(line, instead, facts.rules, live)
     return { question: text.lost(name, mine), sentence, steps: [...first, { state: 'done', title, text: text.one }], help: null }
   }
+  if (block.checkpointHeight !== undefined) {
+    const sentence = byCheckpointText.title(block.checkpointHeight)
+    return { question: text.won(name, mine), sentence, steps: [...first, { state: 'done', title: text.byCheckpoint, text: byCheckpointText.note }], help: null }
+  }
   if (status === 'final') {
-    const end: Step = { state: 'done', title: text.final, text: text.finalNote }
+    const end: Step = {
+      state: 'done',
+      title: text.final,
+      text: live && facts.room?.authority != null ? `${text.finalNote} ${text.forcedNote}` : text.finalNote
+    }
     return { question: text.won(name, mine), sentence: storyText(line, block, facts.rules, live), steps: [...first, counted(facts), end], help: null }
   }
   return { question: text.waits(name, mine), ...waiting(facts, first) }

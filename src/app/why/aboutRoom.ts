@@ -1,5 +1,6 @@
 /** Why nothing becomes final, and who could change that. */
 import type { AgentView, Status } from '../../bridge/views'
+import { pauseText } from '../i18n/pause'
 import { whyText } from '../i18n/why'
 import { absentAuthority, quorumGone, wayOn } from '../logic/governance'
 import type { Answer } from './answer'
@@ -21,19 +22,33 @@ export function aboutRoom(facts: RoomFacts): Answer {
   const { present, needed, weight } = status.quorum
   if (status.reasonCode === 'called') return afterCall(facts)
   const isStuck = present < needed
+  if (!isStuck && !isCut && status.paused !== null) return withoutVotes(status)
   if (!isStuck && !isCut && status.role === 'light' && status.stalledSince !== null) return unseen(facts)
   const { faces, help } = missingVoters({ agents, isCut, ownNetwork, room: status.room })
   const canGoOn = !isCut && !ownNetwork && status.room.authority?.mine === true && quorumGone(status)
   const could = isStuck && !isCut ? whoCould(facts) : null
   return {
     question: isStuck ? text.stuck : text.fine,
-    sentence: isStuck ? (isCut ? text.cut : text.sentence(needed - present)) : text.fineSentence,
+    sentence: isStuck ? (isCut ? text.cut : `${status.paused === null ? '' : `${pauseText.heading} `}${text.sentence(needed - present)}`) : text.fineSentence,
     steps: [
       { state: 'done', title: text.need(needed, weight), text: text.needNote },
       { state: isStuck ? 'missing' : 'done', title: text.here(present, weight), faces },
       ...(isStuck ? [{ state: 'later' as const, title: text.then, ...(could === null ? {} : { text: could }) }] : [])
     ],
     help: isStuck ? (canGoOn ? text.goOn : help) : null
+  }
+}
+
+/** The room is paused although enough validators are reachable. */
+function withoutVotes({ quorum, room }: Status): Answer {
+  return {
+    question: text.stuck,
+    sentence: `${pauseText.heading} ${pauseText.resumes}`,
+    steps: [
+      { state: 'done', title: text.need(quorum.needed, quorum.weight), text: text.needNote },
+      { state: 'missing', title: text.tooFewVote }
+    ],
+    help: room.authority?.mine === true ? text.goOn : null
   }
 }
 

@@ -39,12 +39,7 @@ describe('why a block stands where it stands', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
     expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were second.')
-    expect(steps.map(({ title }) => title)).toEqual([
-      '6 blocks were sent.',
-      'Moth-42 was first in line.',
-      '5 of 6 votes made it final.',
-      'So it is final. Nobody can take it back.'
-    ])
+    expect(steps.map(({ title }) => title)).toEqual(['6 blocks were sent.', 'Moth-42 was first in line.', '5 of 6 votes made it final.', 'So it is final.'])
     expect(steps[2]!.faces?.map(({ name }) => name)).toEqual(signatures(5).map(({ name }) => name))
     expect(help).toBeNull()
   })
@@ -108,6 +103,12 @@ describe('why a block stands where it stands', () => {
     )
   })
 
+  it('credits a checkpoint, and no votes, for a block that a checkpoint finalised', () => {
+    const { sentence, steps } = about({ block: { ...block, checkpointHeight: 99 } })
+    expect(sentence).toBe('The authority’s checkpoint at #99 made it final, not a quorum.')
+    expect(steps.filter(({ numbers }) => numbers === 'votes')).toEqual([])
+  })
+
   it('calls nobody "you" in the practice room', () => {
     expect(JSON.stringify(about({ live: false }))).not.toMatch(/\byou\b/i)
   })
@@ -123,7 +124,7 @@ describe('why nothing becomes final', () => {
   it('names the missing votes and whoever could go on without them', () => {
     const { question, sentence, steps, help } = about(founder(0))
     expect([question, sentence]).toEqual(['Why does nothing become final?', '2 votes are missing, because nodes are away.'])
-    expect(steps[2]!.text).toBe('Moth-42 opened this room and could go on without them.')
+    expect(steps[2]!.text).toBe('Moth-42 opened this room and could force a restart without them, which may lose final blocks.')
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
   })
 
@@ -169,6 +170,11 @@ describe('why nothing becomes final', () => {
     expect(whyText.time(noon, noon + 86_400_000)).toContain('1 Jun')
     expect(whyText.room.banner('12:04', 1, 1, 1)).toBe('Nothing has become final since 12:04: one vote is missing.')
     expect(whyText.room.banner(null, 2, 5, 6)).toBe('Nothing becomes final: 2 votes are missing. It takes 5 of 6.')
+  })
+  it('says that the room is paused, even if enough validators are reachable', () => {
+    const paused = { since: 1, missing: [], newcomers: 0 }
+    for (const each of [stuck, status])
+      expect(aboutRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(/^The room is paused/)
   })
   it('says that all is well once enough are back', () => {
     const { sentence, steps } = aboutRoom({ status, agents, ownNetwork: false, isCut: false })

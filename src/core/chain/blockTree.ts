@@ -28,6 +28,8 @@ export interface BlockEntry {
   readonly children: string[]
   /** When this node first saw it, its own clock. */
   readonly seenAt: number
+  /** Height of the checkpoint that made it final, if no quorum did. For display only. */
+  checkpointHeight?: number
 }
 
 const NOBODY: readonly BlockEntry[] = []

@@ -21,6 +21,7 @@ import { blockDetail } from '../views/blockDetail'
 import { blockCheck, checkOwn, witnessRequest } from '../views/checkView'
 import { apiFailure } from '../wishes/refusals'
 import { hashesFrom, blockNamed } from './blockId'
+import { storedCheckpointHeight } from './checkpointLabels'
 import { badBlockId, findInTree, fromDisk, goneBlock, lostBlock, severalBlocks, unknownBlock } from './findBlock'
 import type { BlockOnDisk, FoundBlock } from './findBlock'
 import { oldBlock } from './oldBlock'
@@ -40,7 +41,11 @@ export class BlockDesk {
 
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
     const found = await this.#find(heightOrHash)
-    return found.ok ? { ok: true, value: blockDetail(this.core, found.value) } : found
+    if (!found.ok) return found
+    const detail = blockDetail(this.core, found.value)
+    const isOnlyStored = detail.height > 0 && this.core.tree.get(detail.hash) === undefined
+    const checkpointHeight = isOnlyStored ? await storedCheckpointHeight(this.store, detail.height) : undefined
+    return { ok: true, value: checkpointHeight === undefined ? detail : { ...detail, checkpointHeight } }
   }
 
   async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {

@@ -8,6 +8,7 @@ import type { Transaction } from '../../core/schema'
 import { TX_EVIDENCE, TX_LEAVE, TX_REANCHOR, TX_REGISTER, TX_VOTE_EVIDENCE } from '../../core/state/transactions'
 import { storedBlock } from '../peers/answers'
 import type { Anchors } from './anchors'
+import { restoreCheckpointLabels } from './checkpointLabels'
 import type { Desk } from '../desk'
 import type { CoreEvent } from '../messages'
 import { EMPTY_BATCH } from '../ports'
@@ -26,6 +27,7 @@ export class Finality {
     stored: Stored | null
   ) {
     for (const block of stored?.blocks ?? []) this.#stored.add(block.hash)
+    if (stored !== null) restoreCheckpointLabels(desk.tree, stored)
   }
 
   /** A promise has taken this block to the disk. */
@@ -83,6 +85,7 @@ export class Finality {
   }
 
   commit(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null, stateHeaders: StoredStateHeader[]): void {
+    if (certificate === null) for (const entry of finals) entry.checkpointHeight = finals.at(-1)!.height
     this.desk.effect({ type: 'commit', batch: { ...this.#batch(finals, stale, certificate), stateHeaders } })
   }
 

@@ -16,6 +16,8 @@ const sight = (voters, finalHeight, branch = '') => ({
   needed: Math.floor((2 * voters.length) / 3) + 1,
   agents: [SERVER, ...voters.slice(1)].map((publicKey, i) => ({ publicKey, name: i === 0 ? 'Lighthouse' : `Moth-${i}`, votes: true, isConvicted: false })),
   self: SERVER,
+  missing: null,
+  checkpointHeight: 0,
   finalHeight,
   blocks: Array.from({ length: Math.min(finalHeight, 8) }, (_, i) => block(finalHeight - Math.min(finalHeight, 8) + i + 1, true, 1, branch))
 })
@@ -125,6 +127,27 @@ describe('a class', () => {
       desk.ask({ kind: 'clear' }, now)
       for (const student of voters.slice(1)) desk.enter(student, now)
     }
+  })
+
+  it('names the missing by their class names, but reports no pause that a split has caused', () => {
+    desk.name(key(1), 'Ada')
+    desk.look({ ...sight(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) }, now)
+    expect(desk.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'] })
+    desk.ask({ kind: 'begin', name: 'split', who: [] }, now)
+    expect(desk.board(now).paused).toBeNull()
+    desk.ask({ kind: 'normal' }, now)
+    expect(desk.board(now + 2000).paused).toBeNull()
+    expect(desk.board(now + 20_000).paused).not.toBeNull()
+  })
+
+  it('notes a checkpoint only for the experiment during which it was signed', () => {
+    const run = checkpointHeight => {
+      desk.ask({ kind: 'begin', name: 'third', who: [] }, now)
+      desk.look({ ...sight(voters, 9), checkpointHeight }, now)
+      desk.ask({ kind: 'normal' }, now)
+      return desk.board(now).outcome.hadCheckpoint
+    }
+    expect([run(5), run(5)]).toEqual([true, false])
   })
 
   it('a third is as many as no room bears; who steps out is left alone', () => {

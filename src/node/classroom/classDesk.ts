@@ -20,6 +20,8 @@ const ASLEEP_MS = 6000
 const GONE_MS = 120_000
 /** So much later arrives what a slow node says, ms: two of its turns are over by then. */
 const SLOW_MS = 2500
+/** After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is not reported as a pause. */
+const RECONNECT_MS = 12_000
 /** Blocks that a wall shows. */
 const SHOWN_BLOCKS = 6
 const MAX_QUESTION = 200
@@ -39,6 +41,10 @@ export interface ClassSight extends PupilReport {
   agents: readonly { publicKey: Hex; name: string; votes: boolean; isConvicted: boolean }[]
   /** The server's own key: it is nobody's node, and keeps out of experiments. */
   self: Hex
+  /** Set while the room is paused. */
+  missing: readonly { publicKey: Hex; name: string }[] | null
+  /** Height of the newest checkpoint among the recent blocks, or 0. */
+  checkpointHeight: number
 }
 
 interface Member {
@@ -82,6 +88,7 @@ export class ClassDesk {
   #questions: number
   /** Convicted before the trial of now. */
   #convictedBefore = 0
+  #reconnectedAt = 0
 
   /**
    * @param draw a number below the given one, for sides by chance
@@ -117,6 +124,7 @@ export class ClassDesk {
 
   /** What the server's own node sees by now. */
   look(sight: ClassSight, now: number): void {
+    if (this.#trial?.isOver === false && sight.checkpointHeight > this.sight.checkpointHeight) this.#trial.hadCheckpoint = true
     this.sight = sight
     this.#finals.take(sight, now, true)
     if (this.#trial !== null && !this.#trial.isOver && now >= this.#trial.until) this.#end(now)
@@ -173,7 +181,7 @@ export class ClassDesk {
 
   // ----------------------------------------------------------------------------------------- what the teacher asks for
 
-  /** @param wish as it was sent: anything. What is about the server itself (`rules`, `next`) is done elsewhere */
+  /** @param wish as it was sent: anything. What is about the server itself (`rules`, `next`, `restart`) is done elsewhere */
   ask(wish: TeacherWish, now: number): Result<null> {
     switch (wish.kind) {
       case 'begin':
@@ -256,6 +264,7 @@ export class ClassDesk {
   }
 
   #end(now: number): void {
+    if (this.serverRests) this.#reconnectedAt = now + RECONNECT_MS
     this.#trial!.end(now)
     this.#wishes++
   }
@@ -331,6 +340,13 @@ export class ClassDesk {
     return { publicKey: this.sight.self, place: Math.max(0, place), name: this.sight.agents[place]?.name ?? '' }
   }
 
+  /** A server that takes no part in the experiment knows nothing about the room. */
+  #paused(pupils: readonly Pupil[], now: number): { missing: string[] } | null {
+    const { missing } = this.sight
+    if (missing === null || this.serverRests || now < this.#reconnectedAt) return null
+    return { missing: missing.map(({ publicKey, name }) => pupils.find(pupil => pupil.publicKey === publicKey)?.name ?? name) }
+  }
+
   board(now: number): ClassBoard {
     const { address, blockIntervalMs, family, needed, networkId } = this.sight
     const votes = this.#votes
@@ -353,6 +369,7 @@ export class ClassDesk {
       blockIntervalMs,
       family,
       blocks: this.#finals.newest(SHOWN_BLOCKS),
+      paused: this.#paused(everybody, now),
       experiment: trial === null || trial.isOver ? null : trial.view(votes),
       outcome: trial?.outcome(votes, votes.size, needed, Math.max(0, this.#convicted - this.#convictedBefore)) ?? null,
       question:

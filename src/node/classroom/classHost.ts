@@ -203,6 +203,12 @@ export class ClassHost {
       await this.init.next()
       return null
     }
+    if (wish.kind === 'restart') {
+      // The teacher's screen may be out of date, and a forced restart of a working room can fork it.
+      if (this.#resting || this.init.node()!.status().paused === null) return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
+      const done = await this.init.hands()!.submit({ kind: 'reanchor' })
+      return done.ok ? null : { code: done.code, message: done.message }
+    }
     if (wish.kind === 'rules') {
       const { family, mode, room } = this.init.node()!.status()
       const { blockIntervalMs = room.blockIntervalMs } = wish
@@ -276,7 +282,7 @@ const refusal = (status: number, code: string, message: string): ClassReply => (
 export const TOO_LONG = refusal(413, 'body-too-large', 'Nobody in a class says that much at once.')
 
 function sightOf(node: HostNode, address: string): ClassSight {
-  const { family, finalHeight, networkId, publicKey, quorum, room } = node.status()
+  const { family, finalHeight, networkId, paused, publicKey, quorum, room } = node.status()
   const { agents, chain } = node.slices()
   return {
     networkId,
@@ -286,6 +292,8 @@ function sightOf(node: HostNode, address: string): ClassSight {
     needed: quorum.needed,
     agents: agents.map(({ name, publicKey, status, validator }) => ({ publicKey, name, votes: validator, isConvicted: status === 'penalised' })),
     self: publicKey,
+    missing: paused?.missing ?? null,
+    checkpointHeight: Math.max(0, ...chain.blocks.map(block => block.checkpointHeight ?? 0)),
     ...reportOf({ finalHeight }, chain)
   }
 }

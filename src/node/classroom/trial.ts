@@ -3,7 +3,7 @@ import type { ClassBlock, Experiment, ExperimentName, Half, Outcome, PupilReport
 import type { Hex } from '../../bridge/hex'
 import type { FinalBook } from './finalBook'
 
-/** How long each one lasts, ms. A split is over before two minutes of silence make the server take half of the class for gone. */
+/** How long each one lasts, ms. */
 const LASTS_MS: Readonly<Record<ExperimentName, number>> = { split: 45_000, out: 30_000, third: 45_000, slow: 45_000, pause: 300_000, lie: 90_000 }
 /** Tabs hear of a wish within a second, and votes on their way still arrive: what became final until then is of the whole room. */
 const SETTLING_MS = 3000
@@ -18,6 +18,7 @@ export interface Sides {
 export class Trial {
   readonly until: number
   endedAt: number | null = null
+  hadCheckpoint = false
   /** The newest block that all had when it had begun. */
   #base: number
   #settled = false
@@ -126,6 +127,7 @@ export class Trial {
       longestMs: Math.max(...marks.slice(1).map((at, i) => at - marks[i]!)),
       afterMs: after === undefined ? null : after - ended,
       convicted,
+      hadCheckpoint: this.hadCheckpoint,
       voters,
       needed
     }

@@ -149,8 +149,8 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     case TX_REANCHOR: {
       const payload = decode(ReanchorPayload, transaction.payload)
       return payload.ok
-        ? `${sender} anchors the room anew at #${payload.value.height}: ${payload.value.validators.length} validate from there on`
-        : `${sender} anchors the room anew`
+        ? `${sender} signs a checkpoint at #${payload.value.height} and names the next validators (${payload.value.validators.length})`
+        : `${sender} signs a checkpoint`
     }
     default: {
       const payload = decode(EvidencePayload, transaction.payload)

@@ -136,7 +136,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'anchored':
       return {
         kind: 'warning',
-        text: `The room goes on with those who are here: after #${event.height} ${event.validators === 1 ? 'one of them votes' : `${event.validators} of them vote`}.`,
+        text: `The room continues from a checkpoint at #${event.height}, with ${event.validators === 1 ? 'one voter' : `${event.validators} voters`}.`,
         height: event.height,
         hash: event.hash
       }
@@ -212,9 +212,10 @@ function tellOpinion(core: NodeCore, { height, hash, judge, opinion }: Extract<C
 function tellFinal(core: NodeCore, { height, hash, rank, proposer }: Extract<CoreEvent, { kind: 'final' }>, audience: Audience): Told {
   const about = { height, hash, agents: [toHex(proposer)] }
   const self = toHex(core.publicKey)
+  const final = core.tree.get(hash)?.checkpointHeight === undefined ? 'final' : 'final by checkpoint'
   if (audience === 'owner' && toHex(proposer) === self)
-    return { kind: 'won', text: `Your block #${height} is final: you were ${place(rank)} in line.`, ...about }
-  const text = `Block #${height} is final: ${nameOf(core, proposer)} was ${place(rank)} in line`
+    return { kind: 'won', text: `Your block #${height} is ${final}: you were ${place(rank)} in line.`, ...about }
+  const text = `Block #${height} is ${final}: ${nameOf(core, proposer)} was ${place(rank)} in line`
   const own = core.tree.at(height).find(entry => toHex(entry.header.proposer) === self)
   if (audience === 'onlooker' || own === undefined) return { kind: 'final', text: `${text}.`, ...about }
   return { kind: 'lost', text: `${text}, you were ${place(own.header.rank)}.`, ...about }

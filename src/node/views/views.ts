@@ -284,7 +284,8 @@ export function blockView(core: NodeCore, entry: BlockEntry, finals: ReadonlySet
     notarisedWeight: notarised,
     finalisedWeight: finalised,
     totalWeight: total,
-    acceptance: acceptanceIn(core, entry, finals)
+    acceptance: acceptanceIn(core, entry, finals),
+    ...(entry.checkpointHeight === undefined ? {} : { checkpointHeight: entry.checkpointHeight })
   }
 }
 

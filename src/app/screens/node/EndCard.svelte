@@ -3,13 +3,12 @@
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
   import { saveFile } from '../../saveFile'
-  import { eraseAgent, foundNetwork } from '../../state/node/replace'
+  import { eraseAgent } from '../../state/node/replace'
   import Dialog from '../../components/Dialog.svelte'
 
   /** Stop, and erase. What cannot be undone asks first and offers to save the key. */
-  const { session, announcer } = useApp()
+  const { session, announcer, overlay } = useApp()
   let asking = $state(false)
-  let founding = $state(false)
   const name = $derived(session.node.status?.name ?? '')
 
   async function keep() {
@@ -22,11 +21,6 @@
     const result = await eraseAgent(session)
     announcer.answer(result.ok ? nodeText.erased : nodeText.failed(nodeText.erase, result.message))
   }
-  async function found() {
-    founding = false
-    const result = await foundNetwork(session)
-    if (!result.ok) announcer.answer(nodeText.failed(nodeText.newNetwork, result.message))
-  }
 </script>
 
 <section class="card" aria-label={nodeText.sections.end}>
@@ -38,7 +32,7 @@
     </div>
     {#if session.tab.ownNetwork}
       <div>
-        <button class="button" type="button" onclick={() => (founding = true)} aria-haspopup="dialog">{nodeText.newNetwork}</button>
+        <button class="button" type="button" onclick={() => (overlay.open = 'newRoom')} aria-haspopup="dialog">{nodeText.newNetwork}</button>
         <p class="muted small">{nodeText.newNetworkNote}</p>
       </div>
     {/if}
@@ -48,15 +42,6 @@
     </div>
   </div>
 </section>
-{#if founding}
-  <Dialog title={nodeText.newNetworkTitle} onclose={() => (founding = false)}>
-    <p>{nodeText.newNetworkText}</p>
-    <div class="actions">
-      <button class="button primary" type="button" onclick={found}>{nodeText.newNetworkDo}</button>
-      <button class="button" type="button" onclick={() => (founding = false)}>{t.cancel}</button>
-    </div>
-  </Dialog>
-{/if}
 {#if asking}
   <Dialog title={nodeText.eraseTitle(name)} onclose={() => (asking = false)}>
     <p>{nodeText.eraseText}</p>

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { t } from '../../i18n'
   import { stepsText } from '../../i18n/firstSteps'
+  import { pauseText } from '../../i18n/pause'
   import { roomText } from '../../i18n/room'
   import { useApp } from '../../context'
   import { familyName, familyText, rulesName } from '../../logic/families'
@@ -16,18 +17,14 @@
   const room = $derived(status?.room ?? null)
   const authority = $derived(room?.authority ?? null)
   const mayDo = $derived(authority === null ? roomText.card.nobodyMay : room?.membership === 'invited' ? roomText.card.mayInvite : roomText.card.may)
-  const withoutQuorum = $derived.by(() => {
-    const { card } = roomText
-    if (room?.leakAfter != null) return [card.leakOn(room.leakAfter, room.blockIntervalMs), card.leakOnNote]
-    if (room?.carriesOn === true) return [card.carriesOn, card.carriesOnNote]
-    return [card.leakOff, authority === null ? card.leakOffNote : card.leakOffAuthority]
-  })
-  const stalled = $derived(status !== null && quorumGone(status))
+  const stalled = $derived(status !== null && (status.paused !== null || quorumGone(status)))
 </script>
 
 <section class="card" aria-label={roomText.card.heading}>
   <h2>{roomText.card.heading}</h2>
   {#if status && room}
+    {@const [mode, behaviour, tolerance] =
+      room.leakAfter === null ? roomText.card.recoveries[room.recovery] : roomText.card.leak(room.leakAfter, room.blockIntervalMs)}
     {#if room.scheduled}
       <p class="scheduled" role="status">
         {roomText.card.scheduled(familyName(room.scheduled.family), room.scheduled.fromHeight, blocksUntil(room.scheduled.fromHeight, status))}
@@ -50,7 +47,18 @@
           <span class="below muted small">{mayDo}</span></span
         ></Field
       >
-      <Field name={roomText.card.leak}><span class="told">{withoutQuorum[0]} <span class="below muted small">{withoutQuorum[1]}</span></span></Field>
+      <Field name={roomText.card.recovery}><span class="told">{mode} <span class="below muted small">{behaviour}</span></span></Field>
+      <Field name={roomText.card.tolerance}
+        ><span class="told"
+          >{tolerance}
+          {#if room.leakAfter === null}<span class="below muted small">{roomText.card.byzantine}</span>{/if}</span
+        ></Field
+      >
+      {#if authority}
+        <Field name={roomText.card.forced}
+          ><span class="told">{roomText.card.forcedTolerance} <span class="below muted small">{roomText.card.trusted}</span></span></Field
+        >
+      {/if}
     </dl>
     {#if room.membership === 'invited' && !session.node.me}
       <p>
@@ -60,7 +68,7 @@
     {/if}
     {#if authority?.mine}
       <div class="actions">
-        {#if stalled}<button class="button" type="button" onclick={() => (overlay.open = 'reanchor')} aria-haspopup="dialog">{roomText.card.reanchor}</button
+        {#if stalled}<button class="button" type="button" onclick={() => (overlay.open = 'reanchor')} aria-haspopup="dialog">{pauseText.restart.open}</button
           >{/if}
         <button class="button" type="button" onclick={() => (overlay.open = 'family')} aria-haspopup="dialog">{roomText.card.change}</button>
         {#if room.membership === 'invited'}<button class="button" type="button" onclick={() => (overlay.open = 'admit')} aria-haspopup="dialog"

@@ -1,0 +1,30 @@
+/** What every screen says about a paused room and a forced restart. */
+import { listed, plural } from './en'
+
+/** Names in one sentence: a class that left together would fill the screen. */
+const MAX_NAMES = 6
+
+export const nameList = (names: readonly string[]): string => listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
+
+export const pauseText = {
+  heading: 'The room is paused.',
+  missing: (names: readonly string[]) => (names.length === 0 ? '' : `${nameList(names)} ${names.length === 1 ? 'is' : 'are'} missing.`),
+  missingCount: (count: number) => (count === 0 ? '' : `${plural(count, 'validator')} ${count === 1 ? 'is' : 'are'} missing.`),
+  resumes: 'It resumes by itself when enough validators return.',
+  newRoom: 'Start a new room…',
+  restart: {
+    open: 'Force a restart…',
+    title: 'Force a restart with those present?',
+    alone: 'No other validator is here.',
+    present: (names: readonly string[]) => `Present: you and ${nameList(names)}.`,
+    effects: [
+      'History is kept: the chain continues from the blocks that you have.',
+      'Blocks finalised elsewhere in the meantime would be lost. That happens if the missing validators were only cut off and continued without you.'
+    ],
+    advice: 'If they may return soon, wait: the room then resumes by itself and loses nothing.',
+    confirm: 'Force the restart',
+    wait: 'Wait',
+    done: 'Done. The room continues with those present.',
+    over: 'The room has resumed, so no restart is needed.'
+  }
+}

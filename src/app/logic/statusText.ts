@@ -1,0 +1,8 @@
+import type { BlockView } from '../../bridge/views'
+import { t } from '../i18n'
+import { byCheckpointText } from '../i18n/finalisedBy'
+import type { ShownStatus } from './blockStatus'
+
+/** A block's status in words, which tell a checkpoint from a quorum. */
+export const statusText = (block: Pick<BlockView, 'checkpointHeight'>, status: ShownStatus): string =>
+  block.checkpointHeight === undefined ? t.blockStatus[status] : byCheckpointText.status
