@@ -56,6 +56,8 @@ export interface StartOptions {
   afresh: boolean
   /** The identity slot that this tab had, as `Started` named it: it stays the same agent. Left out or null: the first free one. */
   place?: string | null
+  /** Runs as a new agent in memory and leaves this browser's storage untouched. */
+  temporary?: boolean
   /** Transports to use; all by default. Tests and the Node screen switch them. */
   transports: { tab: boolean; webrtc: boolean; relay: boolean }
   iceServers: { urls: string[] }[]

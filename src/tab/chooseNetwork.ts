@@ -6,8 +6,9 @@ import { decodeGenesis } from '../core/genesis'
 import { networkIdOf } from '../core/signing'
 import { knownNetworks } from '../platform/browser/originDb'
 import type { Chosen } from './foundNetwork'
+import type { StorageWait } from './storageWait'
 
-export async function chooseNetwork(options: StartOptions, missing: Missing[]): Promise<Chosen> {
+export async function chooseNetwork(options: StartOptions, missing: Missing[], wait: StorageWait): Promise<Chosen> {
   const given = options.genesis === null ? null : fromHex(options.genesis)
   const decoded = given === null ? null : decodeGenesis(given)
   if (given !== null && decoded?.ok) {
@@ -15,8 +16,10 @@ export async function chooseNetwork(options: StartOptions, missing: Missing[]): 
     if (options.networkId === null || options.networkId === networkId) return { networkId, genesis: given, founder: null }
   }
   if (options.networkId !== null) {
-    const known = (await knownNetworks().catch(() => [])).find(network => network.networkId === options.networkId)
+    const networks = options.temporary ? [] : await wait.for(knownNetworks()).catch(() => [])
+    const known = networks.find(network => network.networkId === options.networkId)
     return { networkId: options.networkId, genesis: known?.genesis ?? null, founder: null }
   }
-  return (await import('./foundNetwork')).foundNetwork(options, missing)
+  const { foundNetwork } = await import('./foundNetwork')
+  return wait.for(foundNetwork(options, missing))
 }

@@ -8,6 +8,7 @@ import { createGenesis, decodeGenesis } from '../core/genesis'
 import { Genesis } from '../core/schema'
 import { networkIdOf } from '../core/signing'
 import type { Identity } from '../node/ports'
+import { isDenied } from '../platform/browser/idbErrors'
 import { forgetOriginGenesis, originGenesis, waitingFounder } from '../platform/browser/originDb'
 import { freshIdentity } from './identity'
 import { StartFailure } from './startFailure'
@@ -36,14 +37,18 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
       })
     )
   }
-  const genesis = await originGenesis(create, founder).catch(() => {
+  // Any other failure ends the start: a new network would hide the stored one and its agents.
+  const stored = options.temporary
+    ? null
+    : await originGenesis(create, founder).catch((error: unknown) => (isDenied(error) ? null : Promise.reject(error as Error)))
+  if (stored === null) {
     missing.push({
-      what: 'Storage',
-      effect: 'This browser keeps nothing for this site, so other tabs found networks of their own.',
-      remedy: 'Allow site data for this address and reload.'
+      what: 'Shared network',
+      effect: 'This network is not stored, so other tabs of this browser start networks of their own.',
+      remedy: 'Reload once the browser can store data for this site.'
     })
-    return create()
-  })
+  }
+  const genesis = stored ?? create()
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
     if (again) throw new StartFailure('bad-genesis', 'The network kept by this browser cannot be read. Erase this site’s data and reload.')
@@ -56,5 +61,5 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
     await forgetOriginGenesis()
     return foundNetwork(options, missing, true)
   }
-  return { networkId: toHex(networkIdOf(decoded.value)), genesis, founder: await waitingFounder().catch(() => founder) }
+  return { networkId: toHex(networkIdOf(decoded.value)), genesis, founder: stored === null ? founder : await waitingFounder() }
 }

@@ -2,6 +2,7 @@
  * The founder of a network that is in this browser alone comes back to its own disk, and the others may have gone on and left since. All their disks are here: the newest final chain of them counts, for
  * nothing else can be final anywhere.
  */
+import { databaseExists } from '../platform/browser/idbOpen'
 import { databaseName, openIdbStore } from '../platform/browser/idbStore'
 import { NO_NOTE } from '../node/store/mediumStore'
 import type { Identity, NodeStore } from '../node/ports'
@@ -44,8 +45,9 @@ async function heightAbove(other: NodeStore, own: { height: number; hash: string
   return (await other.load())?.final.height ?? null
 }
 
+/** Slots are given out lowest first, so the first one without a database ends the search. */
 async function otherSlots(networkId: string): Promise<number[]> {
-  const family = databaseName(networkId, 0).slice(0, -1)
-  const databases = 'databases' in indexedDB ? await indexedDB.databases() : []
-  return databases.flatMap(({ name = '' }) => (name.startsWith(family) ? [Number(name.slice(family.length))] : [])).filter(slot => slot > 0)
+  const slots: number[] = []
+  for (let slot = 1; await databaseExists(databaseName(networkId, slot)); slot++) slots.push(slot)
+  return slots
 }

@@ -13,7 +13,7 @@ import { rememberNetwork } from '../platform/browser/originDb'
 import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
 import { sealed } from './keyProtection'
 import { freshIdentity } from './identity'
-import { openStore } from './openStore'
+import { openSlotStore } from './openStore'
 
 /** By then the block that is under way is final, ms. */
 const SETTLED_WITHIN_MS = 10_000
@@ -58,12 +58,12 @@ export async function exportFrom(store: NodeStore, withKey: boolean, passphrase:
 
 /** Out of a network that this browser was in before. */
 export async function exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
-  const { store, slot } = await openStore(networkId, [], () => undefined)
+  const { store, slot } = await openSlotStore(networkId)
   try {
     return await exportFrom(store, (await store.sealedKey()) === null, null, () => false)
   } finally {
     await store.close()
-    await slot?.release()
+    await slot.release()
   }
 }
 
@@ -90,15 +90,14 @@ export const agentIn = async (store: NodeStore): Promise<string> => agentIdText(
 
 /** Into a free slot of the file's network: the agent that is kept there already, if any, stays unless the file brings a key. */
 export async function keepInFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
-  const { store, slot } = await openStore(contents.networkId, [], () => undefined)
+  const { store, slot } = await openSlotStore(contents.networkId)
   try {
-    if (slot === null) return { ok: false, code: 'denied', message: 'This browser keeps nothing for this site. Allow site data, then import again.' }
     const locked = await store.sealedKey()
     if (locked !== null)
       return { ok: false, code: 'locked', message: `${locked.name} is here already, with its key under a passphrase. Start that node, then import.` }
     return { ok: true, value: await keepIn(store, contents, null) }
   } finally {
     await store.close()
-    await slot?.release()
+    await slot.release()
   }
 }

@@ -32,7 +32,7 @@ import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
 import { openNode } from './openNode'
 import type { Keyed, OpenedNode } from './openNode'
-import { failureOf, LockedKey } from './startFailure'
+import { failureOf, LockedKey, startFailureOf } from './startFailure'
 
 /** Ciphers and the file format are loaded when somebody moves a node. */
 const nodeFiles = () => import('./nodeFiles')
@@ -51,7 +51,7 @@ const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This ta
 const NOTHING_KEPT: Failure = {
   ok: false,
   code: 'denied',
-  message: 'This browser keeps nothing for this site. Allow site data and reload.'
+  message: 'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
 const LIGHT: Failure = { ok: false, code: 'light', message: 'A light node makes no blocks, so it runs no agent. Become a full node on the Node screen first.' }
 
@@ -61,7 +61,7 @@ const LIGHT_SPACE: Failure = {
   message: 'A light node makes no blocks, so its space has no use. Become a full node on the Node screen first.'
 }
 
-const isInMemory = async ({ store }: OpenedNode): Promise<boolean> => (await store.usage()).kind === 'memory'
+const isInMemory = ({ place }: OpenedNode): boolean => place === null
 
 /** What `work` gives, and what it throws as a failure. */
 async function settled<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
@@ -101,14 +101,14 @@ export class NodeService implements NodeApi {
         this.#keyed = keyed
         this.#tell(sentence)
       }
-      this.#node = await openNode(options, await this.rtcPort, tell, () => this.#lost())
+      this.#node = await openNode(options, await this.rtcPort, { tell, warn: sentence => this.#tell(sentence, 'warning'), onLost: () => this.#lost() })
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.inner = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
       setTimeout(() => void this.#fetchRest(), REST_AFTER_MS)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.place }
     } catch (error) {
-      return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : failureOf(error)
+      return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
     } finally {
       this.#starting = false
     }
@@ -120,15 +120,15 @@ export class NodeService implements NodeApi {
     for (const load of REST) await load().catch(() => undefined)
   }
 
-  #tell(text: string): void {
-    const event: EventView = { seq: --this.#steps, at: Date.now(), kind: 'sync', text, height: null, hash: null, agents: [] }
+  #tell(text: string, kind: EventView['kind'] = 'sync'): void {
+    const event: EventView = { seq: --this.#steps, at: Date.now(), kind, text, height: null, hash: null, agents: [] }
     for (const { listener } of this.#listeners.values()) void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
   }
 
   /** The page hears of it as of anything that ends this worker: it shows why, and a button to begin anew. */
   #lost(): void {
     void this.stop()
-    reportError(new Error('Another tab has taken over this identity while this one slept. Start again to go on as a further agent.'))
+    reportError(new Error('This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'))
   }
 
   async stop(): Promise<void> {
@@ -293,19 +293,24 @@ export class NodeService implements NodeApi {
   }
 
   importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
-    return this.#ask(async ({ runtime, store }) => (await nodeFiles()).replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase))
+    return this.#ask(async node => {
+      // The key takes effect at the next start, which a store in memory does not survive.
+      if (isInMemory(node)) return NOTHING_KEPT
+      const { runtime, store } = node
+      return (await nodeFiles()).replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
+    })
   }
 
   keyProtection(): Promise<Result<KeyProtection>> {
     return this.#ask(async node => {
-      if (await isInMemory(node)) return { ok: true, value: 'memory' }
+      if (isInMemory(node)) return { ok: true, value: 'memory' }
       return { ok: true, value: (await node.store.sealedKey()) === null ? 'open' : 'passphrase' }
     })
   }
 
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
     return this.#ask(async node => {
-      if (await isInMemory(node)) return NOTHING_KEPT
+      if (isInMemory(node)) return NOTHING_KEPT
       const changed = await (await keyLock()).changed(node.store, current, next)
       if (changed.ok) this.#passphrase = next
       return changed
@@ -326,7 +331,7 @@ export class NodeService implements NodeApi {
       const contents = await readFile(file, passphrase)
       if (!contents.ok) return contents
       const node = this.#node
-      if (node !== null && (await isInMemory(node))) return NOTHING_KEPT
+      if (node !== null && isInMemory(node)) return NOTHING_KEPT
       if (node === null || node.runtime.networkId !== contents.value.networkId) return keepInFreeSlot(contents.value)
       return this.#replace(node, contents.value)
     })
@@ -364,7 +369,9 @@ export class NodeService implements NodeApi {
       await store.erase()
       await this.stop()
       // Nobody else can use them, and they are the largest part of what is kept here.
-      await (await import('./openPlots')).removePlots(fromHex(publicKey)!)
+      const { removePlots } = await import('./openPlots')
+      // The agent is gone either way; plots that cannot be removed must not suggest otherwise.
+      await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
     })
   }

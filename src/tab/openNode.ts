@@ -26,6 +26,8 @@ import { LateNetwork } from './lateNetwork'
 import { openKey, openStore } from './openStore'
 import { learnFrom } from './learnFrom'
 import { outdated, StartFailure } from './startFailure'
+import { StorageWait } from './storageWait'
+import { usableTransports } from './usableTransports'
 
 declare const __APP_VERSION__: string
 
@@ -56,7 +58,15 @@ const lightRuntime = () => import('../node/light/lightRuntime')
 /** Sentences for those to whom something is missing. */
 const whatIsMissing = () => import('./whatIsMissing')
 
-export async function openNode(options: StartOptions, rtcPort: MessagePort | null, tell: Tell, onLost: () => void): Promise<OpenedNode> {
+export interface StartListener {
+  tell: Tell
+  /** The start is held up by storage, until the next `tell`. */
+  warn: (sentence: string) => void
+  /** This tab has lost its identity slot, so the node must stop. */
+  onLost: () => void
+}
+
+export async function openNode(options: StartOptions, rtcPort: MessagePort | null, { tell, warn, onLost }: StartListener): Promise<OpenedNode> {
   // Code that this start needs is on the way while the disk is asked.
   if (options.role === 'light') lightRuntime().catch(() => undefined)
   if (options.transports.relay && options.relays.length > 0) preloadLibp2p()
@@ -65,25 +75,30 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const isWhole = page.secureContext && transports.webrtc && relays.length > 0
   const missing = isWhole ? [] : (await whatIsMissing()).whatIsMissing(options)
   if (options.name !== null) usableName(options.name)
+  const usable = usableTransports(options, missing)
+  const wait = new StorageWait(warn, tell)
   tell('Looking for the network…')
-  const { networkId, genesis, founder } = await chooseNetwork(options, missing)
+  const { networkId, genesis, founder } = await chooseNetwork(options, missing, wait)
   tell('Opening this tab’s identity and chain…')
-  const { store, slot } = await openStore(networkId, missing, onLost, options.place)
+  const { store, slot } = await wait.for(
+    openStore(networkId, missing, { own: options.place, temporary: options.temporary, onLost, onWaiting: () => wait.blameTab() })
+  )
   const isFirst = slot === null || slot.slot === 0
   const read = async (): Promise<Disk> => {
     await openKey(store, options)
     if (options.afresh) await store.forgetChain()
     // Whatever it finds, this node's own chain is still there.
-    else if (options.networkId === null && isFirst) await (await import('./newestHere')).takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
+    else if (options.networkId === null && slot?.slot === 0)
+      await (await import('./newestHere')).takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
     return readDisk(store, networkId, options, missing, tell)
   }
-  const { kept, checkpoint } = await read().catch(async (error: unknown) => {
+  const { kept, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
     await store.close()
     await slot?.release()
     throw error
   })
-  const identity = await store.identity(() => (isFirst ? founder : null) ?? freshIdentity(options.name))
-  if (isFirst && founder !== null) await founderIsKept().catch(() => undefined)
+  const identity = await wait.for(store.identity(() => (isFirst ? founder : null) ?? freshIdentity(options.name)))
+  if (slot?.slot === 0 && founder !== null) await wait.for(founderIsKept()).catch(() => undefined)
   tell(`This tab is ${identity.name}. Linking to peers…`, { store, networkId })
   // Whoever sent the page is reached without a question.
   const isElsewhere = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
@@ -96,7 +111,7 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
     await networkOf(
       identity,
       networkId,
-      options,
+      { ...options, transports: usable },
       rtcPort,
       reason =>
         void whatIsMissing().then(
@@ -108,7 +123,8 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   // Links come up while the chain is read; a network that cannot start says so when the node starts it.
   network.open().catch(() => undefined)
   const body = genesis ?? kept.stored?.genesis ?? (await genesisFrom(network, networkId, tell))
-  const isShared = await rememberNetwork(networkId, body, Date.now(), options.transports.relay && options.relays.length > 0).catch(() => true)
+  const hasRelay = options.transports.relay && options.relays.length > 0
+  const isShared = slot === null || (await wait.for(rememberNetwork(networkId, body, Date.now(), hasRelay)).catch(() => true))
   const teacher = options.afresh ? authorityOf(body) : null
   if (teacher !== null) network.hearOnly(teacher)
   const elsewhere = tabComputeThread(options.role === 'light')

@@ -1,36 +1,61 @@
-/** The disk of a tab's node: a slot of this origin and its database, or memory where the browser keeps nothing. */
+/** The store of a tab's node: an identity slot with its database, or memory. */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
 import { agentIdText, markName } from '../node/disk/markName'
-import { StoreError } from '../node/ports'
 import type { NodeStore } from '../node/ports'
-import { takeSlot } from '../platform/browser/identitySlots'
-import type { HeldSlot } from '../platform/browser/identitySlots'
+import { isDenied } from '../platform/browser/idbErrors'
 import { openIdbStore } from '../platform/browser/idbStore'
+import { takeSlot } from '../platform/browser/identitySlots'
+import type { HeldSlot, SlotRequest } from '../platform/browser/identitySlots'
 import { marksInPrivateFiles, noteInPrivateFile } from '../platform/browser/privateFiles'
 import { LockedKey } from './startFailure'
 
-/** @param own name of the slot that this tab had before */
-export async function openStore(
-  networkId: string,
-  missing: Missing[],
-  onLost: () => void,
-  own?: string | null
-): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
+const LOST_ON_RELOAD = 'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
+
+const DENIED: Missing = {
+  what: 'Storage',
+  effect: `The browser does not let this site store data. ${LOST_ON_RELOAD}`,
+  remedy: 'Export the key on this screen to keep the agent. Then allow site data for this address and reload.'
+}
+
+const TEMPORARY: Missing = {
+  what: 'Storage',
+  effect: `You joined as a temporary agent. ${LOST_ON_RELOAD}`,
+  remedy: 'Export the key on this screen to keep the agent. Reload to try this browser’s storage again.'
+}
+
+/** @throws StoreError */
+export async function openSlotStore(networkId: string, request?: SlotRequest): Promise<{ store: NodeStore; slot: HeldSlot }> {
+  const slot = await takeSlot(networkId, request)
   try {
-    const slot = await takeSlot(networkId, onLost, own)
     const maker = noteInPrivateFile(slot.name.replaceAll('/', '-'), agentIdText)
     return { store: await openIdbStore(networkId, slot.slot, { openMark: marksInPrivateFiles(markName), maker }), slot }
   } catch (error) {
-    if (!(error instanceof StoreError)) throw error
-    missing.push({
-      what: 'Storage',
-      effect: `${error.message} Identity and chain are kept until you close this tab.`,
-      remedy: 'Allow site data for this address, or export the key on this screen.'
-    })
-    const { MemoryStore } = await import('../platform/memoryStore')
-    return { store: new MemoryStore(), slot: null }
+    await slot.release()
+    throw error
   }
+}
+
+/**
+ * Uses memory only if the user asked for it or the browser stores nothing for this site. After any
+ * other failure a stored identity may exist, and a new one must not take its place.
+ * @param missing receives the explanation if the store is in memory
+ * @returns a null `slot` for a store in memory
+ * @throws StoreError
+ */
+export async function openStore(
+  networkId: string,
+  missing: Missing[],
+  { temporary = false, ...request }: SlotRequest & Pick<StartOptions, 'temporary'>
+): Promise<{ store: NodeStore; slot: HeldSlot | null }> {
+  try {
+    if (!temporary) return await openSlotStore(networkId, request)
+  } catch (error) {
+    if (!isDenied(error)) throw error
+  }
+  missing.push(temporary ? TEMPORARY : DENIED)
+  const { MemoryStore } = await import('../platform/memoryStore')
+  return { store: new MemoryStore(), slot: null }
 }
 
 /** Makes a store usable whose key is under a passphrase. @throws LockedKey */

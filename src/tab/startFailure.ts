@@ -32,3 +32,10 @@ export function failureOf(error: unknown): Failure {
   const code = error instanceof StartFailure || error instanceof StoreError ? error.code : 'unexpected'
   return { ok: false, code, message: messageOf(error) }
 }
+
+/** Like `failureOf`, and assures the user that a storage failure has not cost them their agent. */
+export function startFailureOf(error: unknown): Failure {
+  const failure = failureOf(error)
+  if (!(error instanceof StoreError) || error.code === 'damaged') return failure
+  return { ...failure, message: `${failure.message} If you had an agent in this browser, it has not been changed.` }
+}

@@ -8,7 +8,8 @@
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
   import { askClass } from './askClass'
-  import { KNOWN, meet, sayName } from './pupilLine.svelte'
+  import { rememberNamedIn } from './namedIn'
+  import { meet, sayName } from './pupilLine.svelte'
 
   /** Whoever arrives while there is a class is asked for a name first, and is called so by everybody. */
   const { session } = useApp()
@@ -40,7 +41,7 @@
     event.preventDefault()
     // Somebody may have taken the name while it was typed.
     await look().catch(() => undefined)
-    if (board) sessionStorage.setItem(KNOWN, board.networkId)
+    if (board) rememberNamedIn(board.networkId)
     // What says hello to the class comes while the node starts.
     void import('../components/Notices.svelte').catch(() => undefined)
     const called = unlike(name.trim())

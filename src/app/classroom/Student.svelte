@@ -7,7 +7,8 @@
   import { markAt } from '../marks/marks'
   import Mark from '../components/Mark.svelte'
   import { Deeds } from './deeds.svelte'
-  import { KNOWN, PupilLine } from './pupilLine.svelte'
+  import { namedIn, rememberNamedIn } from './namedIn'
+  import { PupilLine } from './pupilLine.svelte'
   import Result from './Result.svelte'
   import { headline, lostText } from './reading'
 
@@ -41,7 +42,7 @@
     if (board) deeds.see(board)
   })
   /** Everybody is asked once, however they came. */
-  let known = $state(sessionStorage.getItem(KNOWN))
+  let known = $state(namedIn())
   const isNew = $derived(me !== null && (editing || known !== board?.networkId))
 
   async function keep(event: SubmitEvent) {
@@ -49,7 +50,7 @@
     await line.say({ name })
     if (line.refusal !== '') return
     known = board!.networkId
-    sessionStorage.setItem(KNOWN, known)
+    rememberNamedIn(known)
     editing = false
     name = ''
   }

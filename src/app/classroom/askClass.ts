@@ -67,7 +67,13 @@ function byChannel(call: ClassCall, patienceMs: number): Promise<ClassReply> {
 
 /** Hears when a class of tabs opens, and when its room gives way to a new one. @returns ends it */
 export function hearOfTabs(heard: (what: 'open' | 'next') => void): () => void {
-  const channel = new BroadcastChannel(CLASS_CHANNEL)
+  let channel: BroadcastChannel
+  try {
+    channel = new BroadcastChannel(CLASS_CHANNEL)
+  } catch {
+    // Firefox refuses channels when cookies are blocked. A class on a server works without one.
+    return () => undefined
+  }
   channel.onmessage = ({ data }: MessageEvent<ChannelWords>) => {
     if (data.say === 'open' || data.say === 'next') heard(data.say)
   }

@@ -7,9 +7,6 @@ import type { Status } from '../../bridge/views'
 import type { ThisTab } from '../state/node/thisTab.svelte'
 import { askClass, hearOfTabs, knowServer } from './askClass'
 
-/** Which class this tab has told its name to: nobody is asked twice. */
-export const KNOWN = 'quorumble.class'
-
 /** In a class what a node sees is told so often, ms: a wall is a second or two behind. */
 const TELL_MS = 1000
 /** Whether there is a class is asked so seldom, ms: most rooms never have one. */

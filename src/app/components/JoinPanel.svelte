@@ -12,6 +12,8 @@
   const STEPS: StartStep[] = ['server', 'worker', 'node']
   /** A step that takes longer says why. */
   const SLOW_MS = 5000
+  /** Waiting keeps the user's agent, so the alternative appears only after a long wait. */
+  const OFFER_TEMPORARY_MS = 15_000
   const at = $derived(STEPS.indexOf(session.tab.step))
   const waited = $derived(Math.max(0, clock.seconds - session.tab.stepSince))
   /** A light node follows the real room and neither makes blocks nor votes. */
@@ -21,6 +23,15 @@
   }
   const lastEvent = $derived(session.node.events.at(-1)?.text)
 </script>
+
+{#snippet temporary()}
+  {#if session.tab.blockedByStorage}
+    <div class="temporary">
+      <p class="muted small">{t.start.temporaryNote}</p>
+      <button class="button" type="button" onclick={() => session.tab.joinTemporarily()}>{t.start.temporary}</button>
+    </div>
+  {/if}
+{/snippet}
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
@@ -43,6 +54,7 @@
         </li>
       {/each}
     </ol>
+    {#if waited >= OFFER_TEMPORARY_MS}{@render temporary()}{/if}
   </section>
 {:else if session.tab.phase === 'failed' && session.tab.key.locked}
   {#await import('./UnlockPanel.svelte') then { default: UnlockPanel }}<UnlockPanel agent={session.tab.key.locked} />{/await}
@@ -59,6 +71,7 @@
       {/if}
       <CopyButton text={() => reportText(session, clock)} what={t.start.reportName} label={t.start.report} />
     </div>
+    {@render temporary()}
   </section>
 {/if}
 
@@ -103,6 +116,14 @@
     to {
       box-shadow: 0 0 0 5px var(--accent-soft);
     }
+  }
+  .temporary {
+    display: grid;
+    justify-items: start;
+    gap: var(--gap-2);
+  }
+  .steps .temporary {
+    margin-top: var(--gap-4);
   }
   .failed {
     border-color: var(--bad);

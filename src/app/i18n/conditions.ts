@@ -24,7 +24,7 @@ export const conditionText = {
   aloneLight: 'Nobody is linked to this device, so no new blocks reach it.',
   stateMismatch: (height: number) =>
     `This tab’s state at block #${height} is not the one that the validators signed: its memory or its program is broken. Do not rely on what it shows; reload to fetch the state anew.`,
-  storageDenied: 'This browser denies storage. Everything is kept until you close this tab.',
+  storageDenied: 'Nothing is being saved: this agent is lost when you reload or close the tab. To keep it, export its key on the Node screen.',
   storageFull: (used: number, quota: number) => `Storage is nearly full: ${byteSize(used)} of ${byteSize(quota)}. Old blocks are let go.`,
   ways: {
     reload: 'Reload',

@@ -147,11 +147,13 @@ export const en = {
     slow: {
       server: 'The server takes its time. After 4 seconds the tab looks for others by itself.',
       worker: 'About 300 kB are on their way.',
-      node: 'The node is opening its store and reaching for the network. A relay that does not answer is the usual cause.'
+      node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,
     noServer: 'No server here: tabs of this browser find each other.',
     failed: 'The node could not start',
     retry: 'Try again',
+    temporary: 'Join as a temporary agent',
+    temporaryNote: 'You can also join without storage. A temporary agent lasts until you reload or close this tab.',
     reload: 'Reload',
     report: 'Copy report',
     reportName: 'report without keys'

@@ -6,7 +6,7 @@ export const keyLockText = {
   state: {
     open: 'In the open',
     passphrase: 'Under a passphrase',
-    memory: 'Only in memory, until this tab closes'
+    memory: 'Only in memory, until this tab is reloaded or closed'
   } satisfies Record<KeyProtection, string>,
   role: {
     open: 'Its key lies on this device in the open: whoever can read this browser’s files can be this agent.',

@@ -3,7 +3,7 @@ import { byteSize, clockTime } from '../logic/format'
 import { plural } from './en'
 
 export const storageText = {
-  kinds: { indexeddb: 'Kept in this browser (IndexedDB).', memory: 'Kept in memory only, until you close this tab.', disk: 'Kept on disk.' },
+  kinds: { indexeddb: 'Kept in this browser (IndexedDB).', memory: 'Kept in memory only, until you reload or close this tab.', disk: 'Kept on disk.' },
   blocks: (n: number, lowest: number) => `${plural(n, 'block')}, from #${lowest} on`,
   unknown: 'This browser does not tell how much is used.',
   used: 'Used by this site',
@@ -12,9 +12,10 @@ export const storageText = {
   budgetValue: (bytes: number) => `${byteSize(bytes)}; beyond it, blocks below the newest snapshot go`,
   noBudget: 'None: everything is kept',
   bar: (used: number, budget: number) => `${byteSize(used)} of a budget of ${byteSize(budget)} used`,
-  kept: 'Kept for good',
+  kept: 'Persistent',
   persisted: 'Yes: the browser will not clear it by itself',
-  notPersisted: 'No: the browser may clear it when the disk runs short',
+  notPersisted:
+    'No: the browser may delete it when the disk is full, when a private window closes, or in Safari after a week without a visit. Export the key to keep this agent.',
   persist: 'Ask to keep it',
   persistDenied: 'The browser said no. It usually agrees once you have visited often, or added the page to the home screen.',
   persistGranted: 'Granted: the browser keeps this node’s data.',

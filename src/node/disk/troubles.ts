@@ -16,7 +16,8 @@ export function findingText(finding: StoreFinding): Missing {
         what: 'Second copy of promises',
         effect:
           'There is no private file here to note the highest promise in, so a database that is restored from an old copy could not be told from a new one.',
-        remedy: 'Do not restore old copies of this browser’s data; or open the page by https:// or as http://localhost.'
+        remedy:
+          'Do not restore old copies of this browser’s data. Browsers offer private files only on https:// or localhost, and often not in private windows.'
       }
     case 'key-in-use':
       return {

@@ -256,9 +256,19 @@ describe('a page that slept (WebKit)', () => {
       end(opened[0]!)
       const [usage, outcome] = await Promise.all([store.usage(), store.castVote({ ...row, hash: 'cc' }, [])])
       expect([usage.kind, outcome]).toMatchObject(['indexeddb', { ok: false, code: 'already-finalised' }])
-      expect(opened).toHaveLength(2)
+      expect(opened, 'the first, the check that it exists, and one reconnection').toHaveLength(3)
       await store.close()
       await expect(store.usage(), 'closed is closed').rejects.toMatchObject({ code: 'closed' })
+    }))
+
+  it('reconnects when the connection was lost without a close event', () =>
+    connections(async opened => {
+      const store = await openIdbStore('7e'.repeat(32), 0, beside())
+      await store.init(GENESIS)
+      opened[0]!.close()
+      await expect(store.usage()).rejects.toMatchObject({ code: 'closed' })
+      expect((await store.load())?.genesis).toEqual(GENESIS)
+      await store.close()
     }))
 
   it('does not go on with an empty one: what it has promised is gone', () =>

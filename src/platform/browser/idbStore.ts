@@ -7,7 +7,7 @@
  * database run one after the other, so even two tabs that share a key cannot both get a conflicting
  * vote through.
  */
-import { openDB, deleteDB } from 'idb'
+import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
 import { StoreError } from '../../node/ports'
 import type { NodeStore, StoreUsage } from '../../node/ports'
@@ -16,7 +16,8 @@ import type { Beside } from '../../node/store/mediumStore'
 import { Transaction } from '../../node/store/transaction'
 import type { Medium, Step } from '../../node/store/transaction'
 import { freshWriter } from '../freshWriter'
-import { toStoreError, withinTime } from './idbErrors'
+import { errorName, toStoreError } from './idbErrors'
+import { abort, databaseExists, openDatabase } from './idbOpen'
 import { SCHEMA_VERSION, upgrade } from './idbSchema'
 import type { Schema } from './idbSchema'
 import { answer, write } from './idbTables'
@@ -31,8 +32,8 @@ export const databaseName = (networkId: string, slot: number): string => `quorum
 /**
  * Opens the database of one identity, making it when it is not there.
  * @param beside what lies outside the database and does not share its fate
- * @throws StoreError 'denied' (no storage for this site), 'unavailable' (written by a newer page,
- * or broken)
+ * @throws StoreError 'denied' (no storage for this site), 'full', or 'unavailable' (written by a
+ * newer page, or broken)
  */
 export async function openIdbStore(networkId: string, slot: number, beside: Beside): Promise<NodeStore> {
   const medium = new IdbMedium(databaseName(networkId, slot))
@@ -73,21 +74,24 @@ class IdbMedium implements Medium {
   }
 
   private async connect(): Promise<{ db: Database; isFresh: boolean }> {
-    if (typeof indexedDB === 'undefined') throw new StoreError('denied', 'This browser has no IndexedDB here; all is kept in memory.')
     let isFresh = false
-    const opening = openDB<Schema>(this.name, SCHEMA_VERSION, {
-      upgrade: (db, from, _to, tx) => {
+    const db = await openDatabase<Schema>(this.name, SCHEMA_VERSION, {
+      upgrade: (upgrading, from, tx) => {
         isFresh = from === 0
-        upgrade(db, from, tx).catch(() => tx.abort())
+        return upgrade(upgrading, from, tx)
       },
       // Another tab wants to erase or upgrade: let go at once, or it would wait for ever.
       blocking: () => this.letGo(),
-      terminated: () => {
-        this.letGo()
-        this.ended = true
-      }
+      terminated: () => this.connectionLost(db as unknown as Database)
     })
-    return { db: (await withinTime(opening, late => late.close())) as unknown as Database, isFresh }
+    return { db: db as unknown as Database, isFresh }
+  }
+
+  /** Makes the next step reconnect, unless this connection was closed or replaced already. */
+  private connectionLost(db: Database): void {
+    if (this.db !== db) return
+    this.letGo()
+    this.ended = true
   }
 
   /**
@@ -95,14 +99,11 @@ class IdbMedium implements Medium {
    * one: it has to find that there is none, and tell of it.
    */
   private async reopen(): Promise<void> {
-    const { db, isFresh } = await this.connect()
+    const db = (await databaseExists(this.name)) ? (await this.connect()).db : null
+    // The store may have been closed in the meantime.
+    if (this.ended) this.db = db
+    else db?.close()
     this.ended = false
-    if (!isFresh) {
-      this.db = db
-      return
-    }
-    db.close()
-    await withinTime(deleteDB(this.name), () => undefined)
   }
 
   async usage(): Promise<StoreUsage> {
@@ -132,7 +133,7 @@ class IdbMedium implements Medium {
       })
     } catch {
       this.letGo()
-      await withinTime(deleteDB(this.name), () => undefined)
+      await deleteDB(this.name).catch((error: unknown) => Promise.reject(toStoreError(error)))
       await this.open()
     }
   }
@@ -149,7 +150,7 @@ class IdbMedium implements Medium {
 
   private async connected(): Promise<Database> {
     if (this.ended) await (this.reopening ??= this.reopen().finally(() => (this.reopening = null)))
-    if (this.db === null) throw new StoreError('closed', 'The database was closed: the browser or another tab took it away. Reload the page.')
+    if (this.db === null) throw new StoreError('closed', 'The browser or another tab closed the database. Reload the page.')
     return this.db
   }
 
@@ -202,13 +203,17 @@ class IdbMedium implements Medium {
     try {
       tx = db.transaction([...db.objectStoreNames], mode as 'readwrite', { durability: 'strict' })
     } catch (error) {
+      if (isConnectionLost(error)) this.connectionLost(db)
       throw toStoreError(error)
     }
     // `done` says why the browser broke off (quota, for one) where the request itself only says
     // AbortError.
     const end = tx.done.then(
       () => null,
-      (error: unknown) => toStoreError(error ?? new DOMException('aborted', 'AbortError'))
+      (error: unknown) => {
+        if (isConnectionLost(error)) this.connectionLost(db)
+        return toStoreError(error ?? new DOMException('aborted', 'AbortError'))
+      }
     )
     try {
       const result = await work(tx)
@@ -217,30 +222,27 @@ class IdbMedium implements Medium {
       return result
     } catch (error) {
       abort(tx)
+      if (isConnectionLost(error)) this.connectionLost(db)
       const failure = await end
-      throw toStoreError(isAbort(error) && failure !== null ? failure : error)
+      throw toStoreError(errorName(error) === 'AbortError' && failure !== null ? failure : error)
     }
   }
 }
 
-const isAbort = (error: unknown): boolean => (error as { name?: unknown } | null)?.name === 'AbortError'
-
-function abort(tx: { abort(): void }): void {
-  try {
-    tx.abort()
-  } catch {
-    // It is over already.
-  }
-}
+/** WebKit can lose a connection without a `close` event; every later use then fails like this. */
+const isConnectionLost = (error: unknown): boolean => ['InvalidStateError', 'UnknownError'].includes(errorName(error))
 
 /** What the whole origin uses: browsers do not tell it by database. */
 async function originUsage(): Promise<{ usedBytes: number | null; quotaBytes: number | null; persisted: boolean | null }> {
-  const storage = typeof navigator === 'undefined' ? undefined : (navigator.storage as StorageManager | undefined)
+  // Each call can be missing or refused by itself: Safari 16 has `persisted` but no `estimate`.
+  const [estimate, persisted] = await Promise.all([orNull(() => navigator.storage.estimate()), orNull(() => navigator.storage.persisted())])
+  return { usedBytes: estimate?.usage ?? null, quotaBytes: estimate?.quota ?? null, persisted }
+}
+
+async function orNull<T>(query: () => Promise<T>): Promise<T | null> {
   try {
-    const estimate = await storage?.estimate()
-    const persisted = await storage?.persisted()
-    return { usedBytes: estimate?.usage ?? null, quotaBytes: estimate?.quota ?? null, persisted: persisted ?? null }
+    return await query()
   } catch {
-    return { usedBytes: null, quotaBytes: null, persisted: null }
+    return null
   }
 }

@@ -11,6 +11,8 @@ class Locks {
   attempts = 0
   onAttempt: () => void = () => undefined
 
+  query = async () => ({ held: [...this.held].map(name => ({ name })) })
+
   async request(name: string, options: { ifAvailable: true }, use: (lock: object | null) => unknown): Promise<unknown> {
     expect(options).toEqual({ ifAvailable: true })
     this.attempts++
@@ -29,7 +31,7 @@ let networks = 0
 let network = ''
 const open: HeldSlot[] = []
 const take = async (onLost: () => void = () => undefined, own: string | null = null): Promise<HeldSlot> => {
-  const held = await takeSlot(network, onLost, own)
+  const held = await takeSlot(network, { onLost, own })
   open.push(held)
   return held
 }
@@ -44,6 +46,8 @@ beforeEach(() => {
 afterEach(async () => {
   await Promise.all(open.splice(0).map(held => held.release()))
   vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+  vi.useRealTimers()
 })
 
 describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
@@ -90,7 +94,7 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
 })
 
 describe('a tab that was killed a moment ago', () => {
-  it('gives its identity back: a lease whose holder does not answer is taken over', async () => {
+  it('gives its identity back: a lease whose holder is gone is taken over', async () => {
     vi.stubGlobal('navigator', {})
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of a dead tab' }))
     expect((await take()).slot).toBe(0)
@@ -125,4 +129,74 @@ describe('a tab that was killed a moment ago', () => {
     await release(open[0])
     expect((await withOriginDatabase(db => db.get('leases', databaseName(network, 0))))?.token).toBe('of another tab')
   })
+})
+
+/** Runs the probe timers at full speed while IndexedDB and BroadcastChannel work as usual. */
+async function fastForward<T>(work: () => Promise<T>): Promise<T> {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  let isSettled = false
+  const result = work().finally(() => (isSettled = true))
+  result.catch(() => undefined)
+  const pump = async (): Promise<void> => {
+    await vi.advanceTimersByTimeAsync(100)
+    await new Promise(resolve => setImmediate(resolve))
+    if (!isSettled) await pump()
+  }
+  await pump()
+  vi.useRealTimers()
+  return result
+}
+
+describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s and answers no probes', by => {
+  beforeEach(() => {
+    vi.stubGlobal('navigator', by === 'lock' ? { locks: new Locks() } : {})
+    vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockImplementation(() => undefined)
+  })
+
+  it('keeps its slot when further tabs open', async () => {
+    const onLost = vi.fn()
+    await take(onLost)
+    expect((await fastForward(take)).slot).toBe(1)
+    expect((await fastForward(take)).slot).toBe(2)
+    expect(onLost).not.toHaveBeenCalled()
+  })
+
+  it('is waited for by its reloaded successor, which gets the same slot', async () => {
+    const holder = await take()
+    const onWaiting = vi.fn(() => void release(holder))
+    const successor = await fastForward(() => takeSlot(network, { own: holder.name, onWaiting }))
+    open.push(successor)
+    expect(successor.name).toBe(holder.name)
+    expect(onWaiting).toHaveBeenCalledOnce()
+  })
+
+  it('fails the start of its successor instead of making it another agent', async () => {
+    const { name } = await take()
+    await expect(fastForward(() => take(undefined, name))).rejects.toThrow('holds this agent and does not respond')
+  })
+})
+
+describe('a browser that refuses a feature', () => {
+  const refuse = () => Promise.reject(new DOMException('refused', 'SecurityError'))
+
+  it('uses leases when Web Locks are refused', async () => {
+    vi.stubGlobal('navigator', { locks: { query: refuse, request: refuse } })
+    expect(await take()).toMatchObject({ slot: 0, by: 'lease' })
+  })
+
+  it('gives each tab its own slot without BroadcastChannel', async () => {
+    vi.stubGlobal('navigator', {})
+    vi.stubGlobal('BroadcastChannel', undefined)
+    expect([(await take()).slot, (await fastForward(take)).slot]).toEqual([0, 1])
+  })
+})
+
+it('leaves no database behind for a lease that was released', async () => {
+  vi.stubGlobal('navigator', {})
+  const held = await take()
+  const { token } = (await withOriginDatabase(db => db.get('leases', held.name)))!
+  const hasGuard = async () => (await indexedDB.databases()).some(({ name }) => name?.includes(token))
+  expect(await hasGuard()).toBe(true)
+  await release(held)
+  await vi.waitFor(async () => expect(await hasGuard()).toBe(false))
 })

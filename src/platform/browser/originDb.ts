@@ -2,11 +2,10 @@
  * What all tabs of one origin share, in the database `quorumble`: the genesis of the origin's own network, the networks met so far, and the
  * leases by which tabs hold identities where there are no Web Locks.
  */
-import { openDB } from 'idb'
 import type { DBSchema, IDBPDatabase } from 'idb'
-import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
-import { toStoreError, withinTime } from './idbErrors'
+import { toStoreError } from './idbErrors'
+import { openDatabase } from './idbOpen'
 
 const DATABASE = 'quorumble'
 /** Raised when this database's object stores change. */
@@ -26,8 +25,8 @@ export interface KnownNetwork {
   shared?: true
 }
 
-/** Who holds an identity slot, where Web Locks do not say it. It has no end: what keeps it is that its holder answers. */
-export interface Lease {
+/** The holder of an identity slot where there are no Web Locks; see slotLease.ts. */
+interface Lease {
   /** `quorumble/<network>/<slot>`. */
   name: string
   /** Random, made by the tab that holds it. */
@@ -39,22 +38,16 @@ interface Schema extends DBSchema {
   networks: { key: string; value: KnownNetwork; indexes: { usedAt: number } }
   leases: { key: string; value: Lease }
 }
-export type OriginDatabase = IDBPDatabase<Schema>
+type OriginDatabase = IDBPDatabase<Schema>
 
-/** @throws StoreError 'denied' or 'unavailable' */
-export async function openOriginDatabase(): Promise<OriginDatabase> {
-  if (typeof indexedDB === 'undefined') throw new StoreError('denied', 'This browser has no IndexedDB here; all is kept in memory.')
-  let db: OriginDatabase | null = null
-  const opening = openDB<Schema>(DATABASE, SCHEMA_VERSION, {
+function openOriginDatabase(): Promise<OriginDatabase> {
+  return openDatabase<Schema>(DATABASE, SCHEMA_VERSION, {
     upgrade(fresh) {
       fresh.createObjectStore('settings')
       fresh.createObjectStore('networks', { keyPath: 'networkId' }).createIndex('usedAt', 'usedAt')
       fresh.createObjectStore('leases', { keyPath: 'name' })
-    },
-    blocking: () => db?.close()
+    }
   })
-  db = await withinTime(opening, late => late.close())
-  return db
 }
 
 /** Opens, works, closes; whatever goes wrong is a StoreError. */

@@ -1,82 +1,67 @@
-/** An agent's plots in the browser's private files; where an insecure origin has none, in a database, in blocks. */
-import { deleteDB, openDB } from 'idb'
+/** An agent's plots: files in OPFS, or blocks in IndexedDB where the browser offers no OPFS. */
+import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
 import { ALIGNED_BYTES, folderName, PlotError } from '../../node/plots/plotDisk'
 import type { PlotDisk, PlotFolder } from '../../node/plots/plotDisk'
+import { errorName, isDenied, toStoreError } from './idbErrors'
+import { databaseExists, openDatabase } from './idbOpen'
+import { isLocked, openAccessHandle, opfsRoot, retryWhileLocked, writeAll } from './opfs'
+import type { SyncAccessHandle } from './opfs'
 
-/** Only in worker scopes, so the DOM types do not have it. */
-interface SyncAccessHandle {
-  getSize(): number
-  read(bytes: Uint8Array, options: { at: number }): number
-  write(bytes: Uint8Array, options: { at: number }): number
-  flush(): void
-  close(): void
-}
-type WithAccess = FileSystemFileHandle & { createSyncAccessHandle(): Promise<SyncAccessHandle> }
 type Listed = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 
 const FULL = 'This browser gives the site no more room on the disk. Remove a plot or free some space, then go on: what is made stays.'
 const BUSY = 'Another tab has this plot open. Close it, then reload.'
-const DENIED = 'This browser keeps no files for this site. Allow site data, then reload.'
 
 function plotError(error: unknown): PlotError {
-  const name = (error as { name?: unknown } | null)?.name
-  if (name === 'QuotaExceededError') return new PlotError('storage-full', FULL)
-  return name === 'NoModificationAllowedError' ? new PlotError('plot-busy', BUSY) : new PlotError('storage-denied', DENIED)
+  if (error instanceof PlotError) return error
+  const { code, message } = toStoreError(error)
+  if (code === 'full') return new PlotError('storage-full', FULL)
+  return new PlotError('storage-denied', `Plots cannot be read or written. ${message}`)
 }
 
 async function orPlotError<T>(work: () => T | Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
-    throw error instanceof PlotError ? error : plotError(error)
+    throw plotError(error)
   }
 }
 
-/** A tab that has just been closed may hold its file a moment longer: asked again so often, with so many ms between. */
-const TRIES = 20
-const PAUSE_MS = 100
-
-const hasPrivateFiles = (): boolean => typeof (navigator.storage as StorageManager | undefined)?.getDirectory === 'function'
+/** For opening and removing files. On an open handle, Safari's name for "locked" means "closed". */
+function rethrowLocked(error: unknown): never {
+  throw isLocked(error) ? new PlotError('plot-busy', BUSY) : error
+}
 
 /** Whether this agent has plots here, without making a place for them. */
 export async function hasPlots(owner: Uint8Array): Promise<boolean> {
   const name = folderName(owner)
-  if (!hasPrivateFiles()) return (await indexedDB.databases()).some(database => database.name === name)
-  const root = await navigator.storage.getDirectory()
-  return root.getDirectoryHandle(name).then(
-    () => true,
-    () => false
-  )
+  try {
+    const root = await opfsRoot()
+    if (root === null) return await databaseExists(name)
+    await root.getDirectoryHandle(name)
+    return true
+  } catch (error) {
+    if (errorName(error) === 'NotFoundError' || isDenied(error)) return false
+    throw plotError(error)
+  }
 }
 
-/** Of an agent that is erased. A worker that has just ended may hold a file a moment longer. */
-export async function removePlots(owner: Uint8Array, tries = TRIES): Promise<void> {
-  const name = folderName(owner)
-  if (!hasPrivateFiles()) return deleteDB(name)
-  const root = await navigator.storage.getDirectory()
-  const error = await root.removeEntry(name, { recursive: true }).catch((reason: unknown) => reason as Error)
-  if (error === undefined || error.name === 'NotFoundError' || tries <= 1) return
-  await new Promise(resolve => setTimeout(resolve, PAUSE_MS))
-  return removePlots(owner, tries - 1)
+/** Removes the plots of an erased agent. @throws PlotError */
+export function removePlots(owner: Uint8Array): Promise<void> {
+  return orPlotError(async () => {
+    if (!(await hasPlots(owner))) return
+    const name = folderName(owner)
+    const root = await opfsRoot()
+    await (root === null ? deleteDB(name) : retryWhileLocked(() => root.removeEntry(name, { recursive: true })).catch(rethrowLocked))
+  })
 }
 
 export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
-  return orPlotError(async () =>
-    hasPrivateFiles()
-      ? new PrivateFolder(await (await navigator.storage.getDirectory()).getDirectoryHandle(folderName(owner), { create: true }))
-      : openBlocks(owner)
-  )
-}
-
-async function handleOf(file: WithAccess, tries = TRIES): Promise<SyncAccessHandle> {
-  try {
-    return await file.createSyncAccessHandle()
-  } catch (error) {
-    if (plotError(error).code !== 'plot-busy' || tries <= 1) throw error
-    await new Promise(resolve => setTimeout(resolve, PAUSE_MS))
-    return handleOf(file, tries - 1)
-  }
+  return orPlotError(async () => {
+    const root = await opfsRoot()
+    return root === null ? openBlocks(owner) : new PrivateFolder(await root.getDirectoryHandle(folderName(owner), { create: true }))
+  })
 }
 
 /** A browser's estimate may be many times what it gives in the end. */
@@ -88,21 +73,23 @@ class PrivateFolder implements PlotFolder {
 
   constructor(readonly directory: FileSystemDirectoryHandle) {}
 
-  async names(): Promise<string[]> {
-    const names: string[] = []
-    for await (const name of (this.directory as Listed).keys()) names.push(name)
-    return names
+  names(): Promise<string[]> {
+    return orPlotError(async () => {
+      const names: string[] = []
+      for await (const name of (this.directory as Listed).keys()) names.push(name)
+      return names
+    })
   }
 
   open(name: string): Promise<PlotDisk> {
     return orPlotError(async () => {
-      const file = (await this.directory.getFileHandle(name, { create: true })) as WithAccess
-      return privateDisk(await handleOf(file))
+      const file = await this.directory.getFileHandle(name, { create: true })
+      return privateDisk(await openAccessHandle(file).catch(rethrowLocked))
     })
   }
 
   remove(name: string): Promise<void> {
-    return orPlotError(() => this.directory.removeEntry(name))
+    return orPlotError(() => this.directory.removeEntry(name).catch(rethrowLocked))
   }
 }
 
@@ -114,10 +101,7 @@ function privateDisk(handle: SyncAccessHandle): PlotDisk {
         const bytes = new Uint8Array(length)
         return bytes.subarray(0, handle.read(bytes, { at }))
       }),
-    write: (at, bytes) =>
-      orPlotError(() => {
-        if (handle.write(bytes, { at }) < bytes.length) throw new PlotError('storage-full', FULL)
-      }),
+    write: (at, bytes) => orPlotError(() => writeAll(handle, bytes, at)),
     flush: () => orPlotError(() => handle.flush()),
     close: async () => handle.close()
   }
@@ -129,10 +113,10 @@ const BLOCKS = 'blocks'
 type Block = Uint8Array<ArrayBuffer>
 
 async function openBlocks(owner: Uint8Array): Promise<PlotFolder> {
-  const db = await openDB(folderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
+  const db = await openDatabase(folderName(owner), 1, { upgrade: fresh => void fresh.createObjectStore(BLOCKS) })
   return {
     place: 'disk',
-    names: async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))],
+    names: () => orPlotError(async () => [...new Set((await db.getAllKeys(BLOCKS)).map(key => (key as [string, number])[0]))]),
     open: async name => blockDisk(db, name),
     remove: name => orPlotError(() => db.delete(BLOCKS, blocksOf(name))),
     free: untold
@@ -174,7 +158,8 @@ function blockDisk(db: IDBPDatabase, name: string): PlotDisk {
           const block = new Uint8Array(Math.max(before?.length ?? 0, from + piece.length))
           if (before !== undefined) block.set(before)
           block.set(piece, from)
-          void tx.store.put(block, [name, number])
+          // A failed request aborts the transaction, which reports the cause.
+          tx.store.put(block, [name, number]).catch(() => undefined)
           done += piece.length
         }
         await tx.done

@@ -1,38 +1,61 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Identity } from '../../node/ports'
-import { marksInPrivateFiles } from './privateFiles'
+import { marksInPrivateFiles, noteInPrivateFile } from './privateFiles'
 
-/** As Firefox and Safari have them: one handle at a time for each file, whatever is asked for. */
+/** OPFS as in Firefox and Safari before 26: one handle per file, and no `createWritable`. */
 class ExclusiveFiles {
   readonly held = new Set<string>()
+  readonly contents = new Map<string, Uint8Array>()
+  lockedError = 'NoModificationAllowedError'
+  openError: string | null = null
+  isFull = false
 
   getFileHandle = async (name: string) => ({
     name,
+    getFile: async () => new Blob([this.contents.get(name) ?? new Uint8Array()]),
     createSyncAccessHandle: async () => {
-      if (this.held.has(name)) throw new DOMException('somebody has it', 'NoModificationAllowedError')
+      if (this.openError !== null) throw new DOMException('cannot open', this.openError)
+      if (this.held.has(name)) throw new DOMException('locked', this.lockedError)
       this.held.add(name)
-      return { read: () => 0, close: () => this.held.delete(name) }
+      const content = () => {
+        if (!this.held.has(name)) throw new DOMException('closed', 'InvalidStateError')
+        return this.contents.get(name) ?? new Uint8Array()
+      }
+      return {
+        read: (bytes: Uint8Array) => (bytes.set(content()), content().length),
+        write: (bytes: Uint8Array, { at }: { at: number }) => {
+          if (this.isFull) return 0
+          const next = new Uint8Array(Math.max(content().length, at + bytes.length))
+          next.set(content())
+          next.set(bytes, at)
+          this.contents.set(name, next)
+          return bytes.length
+        },
+        truncate: (size: number) => this.contents.set(name, content().slice(0, size)),
+        flush: () => undefined,
+        close: () => this.held.delete(name)
+      }
     }
   })
 }
 
-describe('a browser that gives out one handle of a file at a time', () => {
-  const identity = {} as Identity
-  let files: ExclusiveFiles
-  const open = marksInPrivateFiles(() => 'mark')
+const identity = { name: 'abc123' } as Identity
+const open = () => marksInPrivateFiles(() => 'mark')(new Uint8Array(), identity, 1)
+let files: ExclusiveFiles
 
-  beforeEach(() => {
-    files = new ExclusiveFiles()
-    vi.stubGlobal('navigator', { storage: { getDirectory: async () => files } })
-    vi.useFakeTimers()
-  })
-  afterEach(() => {
-    vi.useRealTimers()
-    vi.unstubAllGlobals()
-  })
+beforeEach(() => {
+  files = new ExclusiveFiles()
+  vi.stubGlobal('navigator', { storage: { getDirectory: async () => files } })
+  vi.useFakeTimers()
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+})
 
-  it('lets a node bring in its own key, whose mark it has open', async () => {
-    const [first, second] = [await open(new Uint8Array(), identity, 1), await open(new Uint8Array(), identity, 1)]
+describe('the mark of a key', () => {
+  it('can be opened twice by a node that imports its own key', async () => {
+    const [first, second] = [await open(), await open()]
     expect(await second?.read()).toMatchObject({ height: 0 })
     await first?.close()
     expect(files.held.size).toBe(1)
@@ -40,17 +63,60 @@ describe('a browser that gives out one handle of a file at a time', () => {
     expect(files.held.size).toBe(0)
   })
 
-  it('waits for a tab that was just closed, and names one that stays', async () => {
+  it.each(['NoModificationAllowedError', 'InvalidStateError'])('waits for a closing tab and names one that stays, given %s', async name => {
+    files.lockedError = name
     files.held.add('mark')
-    const patient = open(new Uint8Array(), identity, 1)
+    const patient = open()
     await vi.advanceTimersByTimeAsync(300)
     files.held.clear()
     await vi.runAllTimersAsync()
+    expect(await patient).not.toBeNull()
     await (await patient)?.close()
 
     files.held.add('mark')
-    const refused = expect(open(new Uint8Array(), identity, 1)).rejects.toThrow('Another tab uses this agent’s key')
+    const refused = expect(open()).rejects.toThrow('Another tab uses this agent’s key')
     await vi.runAllTimersAsync()
     await refused
   })
+
+  it.each(['SecurityError', 'UnknownError'])('is absent in a private window that rejects getDirectory with %s', async name => {
+    vi.stubGlobal('navigator', { storage: { getDirectory: () => Promise.reject(new DOMException('private', name)) } })
+    expect(await open()).toBeNull()
+  })
+
+  it('is not skipped when the disk is full', async () => {
+    files.openError = 'QuotaExceededError'
+    await expect(open()).rejects.toMatchObject({ code: 'full' })
+  })
+
+  it('is not skipped when it has content but cannot be opened', async () => {
+    files.openError = 'UnknownError'
+    expect(await open()).toBeNull()
+    files.contents.set('mark', Uint8Array.of(1))
+    await expect(open()).rejects.toMatchObject({ code: 'unavailable' })
+  })
+
+  it('does not count a short write as saved', async () => {
+    const mark = (await open())!
+    files.isFull = true
+    await expect(mark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'full' })
+    await mark.close()
+  })
+
+  it('is reopened after the browser has closed its handle', async () => {
+    const mark = (await open())!
+    files.held.clear()
+    await expect(mark.raise({ height: 1, promises: 1 })).rejects.toMatchObject({ code: 'closed' })
+    await mark.raise({ height: 1, promises: 1 })
+    expect(await mark.read()).toMatchObject({ height: 1, promises: 1 })
+    await mark.close()
+  })
+})
+
+it('writes the note about a database without createWritable', async () => {
+  const note = noteInPrivateFile('note', ({ name }) => name)
+  await note.write({ ...identity, name: 'abcdef012345' })
+  await note.write(identity)
+  expect(await note.read()).toBe('abc123')
+  expect(files.held.size).toBe(0)
 })

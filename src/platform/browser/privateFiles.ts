@@ -7,106 +7,123 @@ import type { Identity } from '../../node/ports'
 import type { MakersNote } from '../../node/store/mediumStore'
 import { MarkKeeper } from '../../node/store/promiseMark'
 import type { MarkMedium, OpenMark } from '../../node/store/promiseMark'
+import { errorName, toStoreError } from './idbErrors'
+import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
+import type { SyncAccessHandle } from './opfs'
+import { hasWebLocks } from './webLocks'
 
 /** How long a note may be; an agent id has 40 digits. */
 const MAX_NOTE = 64
 
-/** What a browser says of a file that somebody else has open. */
-const HELD = 'NoModificationAllowedError'
 /** More than the file of a mark ever has: to ask for its size takes as long as to read it. */
 const MARK_FILE_BYTES = 1024
 
-/** Only in worker scopes, so the DOM types do not have it. */
-interface SyncAccessHandle {
-  read(bytes: Uint8Array, options: { at: number }): number
-  write(bytes: Uint8Array, options: { at: number }): number
-  flush(): void
-  close(): void
-}
-type WithAccess = FileSystemFileHandle & { createSyncAccessHandle(options?: { mode: 'readwrite-unsafe' }): Promise<SyncAccessHandle> }
-
-/** @param nameOf the mark's file: one for each key in each network */
+/**
+ * A node votes without a mark only where the browser cannot keep one. A mark that is locked, out of
+ * space or unreadable is an error, because ignoring it would skip the double-vote protection.
+ * @param nameOf the mark's file: one for each key in each network
+ */
 export function marksInPrivateFiles(nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenMark {
   return async (genesis, identity, writer) => {
+    let file: FileSystemFileHandle | undefined
     try {
-      const root = await navigator.storage.getDirectory()
-      const file = (await root.getFileHandle(nameOf(genesis, identity), { create: true })) as WithAccess
-      if (typeof file.createSyncAccessHandle !== 'function') return null
-      return new MarkKeeper(await PrivateFile.open(file), writer)
+      file = await (await opfsRoot())?.getFileHandle(nameOf(genesis, identity), { create: true })
+      if (file === undefined || !('createSyncAccessHandle' in file)) return null
+      return new MarkKeeper(await MarkFile.open(file), writer)
     } catch (error) {
-      // Another tab with this key holds it, in a browser that lets one handle at a time have a file: no promise without it.
-      if ((error as { name?: unknown } | null)?.name === HELD)
-        throw new StoreError('unavailable', 'Another tab uses this agent’s key. Close it, so that this one may vote.')
+      const failure = markError(error)
+      if (isLocked(error) || failure.code === 'full' || (await hasContent(file))) throw failure
       return null
     }
   }
 }
 
-interface OpenFile {
-  handle: Promise<SyncAccessHandle>
-  users: number
-}
+/** A file whose size cannot be read may hold a mark. */
+const hasContent = async (file: FileSystemFileHandle | undefined): Promise<boolean> =>
+  file !== undefined &&
+  file.getFile().then(
+    ({ size }) => size > 0,
+    () => true
+  )
 
-/** Files that are open in this worker. Firefox and Safari give out one handle of each at a time, and whoever brings in the own key again has its mark open already. */
-const openFiles = new Map<string, OpenFile>()
+const markError = (error: unknown): StoreError =>
+  isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close it, so that this one may vote.') : toStoreError(error)
 
-/** A tab that has just been closed may hold its file a moment longer: asked again so often, with so many ms between. */
-const TRIES = 10
-const PAUSE_MS = 100
+/**
+ * Mark files that are open in this worker. Firefox and Safari allow one handle per file, and
+ * importing the node's own key opens its mark a second time.
+ */
+const openFiles = new Map<string, MarkFile>()
 
-async function handleOf(file: WithAccess, tries = TRIES): Promise<SyncAccessHandle> {
-  try {
-    return await file.createSyncAccessHandle({ mode: 'readwrite-unsafe' })
-  } catch (error) {
-    if ((error as Error).name !== HELD || tries <= 1) throw error
-    await new Promise(resolve => setTimeout(resolve, PAUSE_MS))
-    return handleOf(file, tries - 1)
-  }
-}
+/** The handle stays open, because opening costs more than writing. */
+class MarkFile implements MarkMedium {
+  #handle: Promise<SyncAccessHandle> | null = null
+  #users = 0
 
-class PrivateFile implements MarkMedium {
+  /** @param isShared other tabs may open the file too, and a Web Lock orders their updates */
   private constructor(
-    private readonly name: string,
-    private readonly handle: SyncAccessHandle
+    private readonly file: FileSystemFileHandle,
+    private readonly isShared: boolean
   ) {}
 
-  /** Kept open: opening costs more than writing. Several tabs may have it at once, where the browser can; a lock orders them. */
-  static async open(file: WithAccess): Promise<PrivateFile> {
-    const open = openFiles.get(file.name) ?? { handle: handleOf(file), users: 0 }
-    openFiles.set(file.name, open)
-    open.users++
+  static async open(file: FileSystemFileHandle): Promise<MarkFile> {
+    const isShared = await hasWebLocks()
+    const mark = openFiles.get(file.name) ?? new MarkFile(file, isShared)
+    openFiles.set(file.name, mark)
+    mark.#users++
     try {
-      return new PrivateFile(file.name, await open.handle)
+      await mark.#opened()
+      return mark
     } catch (error) {
-      openFiles.delete(file.name)
+      await mark.close()
       throw error
     }
   }
 
-  async read(): Promise<Uint8Array> {
-    return this.#bytes()
-  }
-
-  #bytes(): Uint8Array {
-    const bytes = new Uint8Array(MARK_FILE_BYTES)
-    return bytes.subarray(0, this.handle.read(bytes, { at: 0 }))
+  read(): Promise<Uint8Array> {
+    return this.#use(readMark)
   }
 
   async update(change: Parameters<MarkMedium['update']>[0]): Promise<void> {
-    await navigator.locks.request(`quorumble-file/${this.name}`, () => {
-      const write = change(this.#bytes())
-      if (write === null) return
-      this.handle.write(write.bytes, { at: write.at })
-      this.handle.flush()
-    })
+    const apply = () =>
+      this.#use(handle => {
+        const write = change(readMark(handle))
+        if (write === null) return
+        writeAll(handle, write.bytes, write.at)
+        handle.flush()
+      })
+    await (this.isShared ? navigator.locks.request(`quorumble-file/${this.file.name}`, apply) : apply())
   }
 
   async close(): Promise<void> {
-    const open = openFiles.get(this.name)
-    if (open === undefined || --open.users > 0) return
-    openFiles.delete(this.name)
-    this.handle.close()
+    if (--this.#users > 0) return
+    if (openFiles.get(this.file.name) === this) openFiles.delete(this.file.name)
+    await this.#handle?.then(handle => handle.close()).catch(() => undefined)
   }
+
+  #opened(): Promise<SyncAccessHandle> {
+    return (this.#handle ??= openAccessHandle(this.file, this.isShared ? 'readwrite-unsafe' : 'readwrite'))
+  }
+
+  async #use<T>(work: (handle: SyncAccessHandle) => T): Promise<T> {
+    if (this.#users <= 0) throw new StoreError('closed', 'The file that records this key’s votes was closed. Reload the page.')
+    const handle = await this.#opened().catch((error: unknown) => {
+      this.#handle = null
+      throw markError(error)
+    })
+    try {
+      return work(handle)
+    } catch (error) {
+      // The browser has closed the handle. The next use opens a new one.
+      if (errorName(error) === 'InvalidStateError') this.#handle = null
+      throw toStoreError(error)
+    }
+  }
+}
+
+function readMark(handle: SyncAccessHandle): Uint8Array {
+  const bytes = new Uint8Array(MARK_FILE_BYTES)
+  return bytes.subarray(0, handle.read(bytes, { at: 0 }))
 }
 
 /** @param name the note's file: one for each database */
@@ -119,9 +136,16 @@ export function noteInPrivateFile(name: string, agentIdOf: (identity: Identity) 
       }),
     write: identity =>
       quietly(undefined, async root => {
-        const stream = await (await root.getFileHandle(name, { create: true })).createWritable()
-        await stream.write(agentIdOf(identity))
-        await stream.close()
+        const bytes = new TextEncoder().encode(agentIdOf(identity))
+        // Safari has `createWritable` only since version 26.
+        const handle = await openAccessHandle(await root.getFileHandle(name, { create: true }))
+        try {
+          writeAll(handle, bytes, 0)
+          handle.truncate(bytes.length)
+          handle.flush()
+        } finally {
+          handle.close()
+        }
       }),
     remove: () => quietly(undefined, root => root.removeEntry(name))
   }
@@ -129,7 +153,8 @@ export function noteInPrivateFile(name: string, agentIdOf: (identity: Identity) 
 
 async function quietly<T>(otherwise: T, work: (root: FileSystemDirectoryHandle) => Promise<T>): Promise<T> {
   try {
-    return await work(await navigator.storage.getDirectory())
+    const root = await opfsRoot()
+    return root === null ? otherwise : await work(root)
   } catch {
     return otherwise
   }

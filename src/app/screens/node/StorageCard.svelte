@@ -23,7 +23,7 @@
   const SNAPSHOT_EVERY = 64
 
   async function ask() {
-    granted = await navigator.storage.persist()
+    granted = await navigator.storage.persist().catch(() => false)
     announcer.answer(granted ? s.persistGranted : s.persistDenied)
   }
   async function prune() {

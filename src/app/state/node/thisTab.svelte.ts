@@ -36,6 +36,9 @@ export const UPDATE_LISTENERS = 32
 /** Closing the store and saying goodbye take milliseconds. */
 const STOP_TIMEOUT_MS = 3000
 
+/** Codes of start failures that come from the browser's storage. */
+const STORAGE_FAILURES = ['full', 'denied', 'damaged', 'closed', 'unavailable']
+
 interface Opened {
   connection: Connection<NodeApi>
   rtc: RtcWire | null
@@ -54,6 +57,12 @@ export class ThisTab implements AskableNode {
   /** Further nodes in this tab; null before somebody has opened the screen that starts them, whose code they are. */
   extras = $state.raw<ExtraNodes | null>(null)
   readonly live = $derived(this.phase === 'live')
+  /** Storage has failed the start or is holding it up, which a starting node reports as a warning. */
+  readonly blockedByStorage = $derived(
+    this.phase === 'starting'
+      ? this.step === 'node' && this.view.events.at(-1)?.kind === 'warning'
+      : this.phase === 'failed' && STORAGE_FAILURES.includes(this.failure?.code ?? '')
+  )
   readonly #watch: ServerWatch
   /** Why this tab is not where its room goes on: other blocks are final there, the address has a new room, or the room has rules that this page does not know. Null: it is. */
   readonly left = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
@@ -70,6 +79,8 @@ export class ThisTab implements AskableNode {
   #rtc: RtcWire | null = null
   /** A worker for the next start. */
   #spare: Promise<Opened> | null = null
+  /** The name that the last start asked for. */
+  #requestedName: string | null = null
   /** Of several starts only the last one counts. */
   #run = 0
   readonly #questions = new Questions()
@@ -154,6 +165,13 @@ export class ThisTab implements AskableNode {
     await this.#start(++this.#run, name)
   }
 
+  /** Joins as a new agent in memory. A stored agent stays as it is and returns at the next start. */
+  async joinTemporarily(): Promise<void> {
+    if (!this.blockedByStorage) return
+    this.#closeWorker()
+    await this.#start(++this.#run, this.#requestedName, { temporary: true })
+  }
+
   /** Starts with a key that is under a passphrase. */
   async unlock(passphrase: string): Promise<void> {
     this.key.passphrase = passphrase
@@ -219,7 +237,12 @@ export class ThisTab implements AskableNode {
     await this.api?.comeBack()
   }
 
-  async #start(run: number, name: string | null, { forget = null, afresh = false }: Partial<Pick<StartOptions, 'forget' | 'afresh'>> = {}): Promise<void> {
+  async #start(
+    run: number,
+    name: string | null,
+    { forget = null, afresh = false, temporary }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary'>> = {}
+  ): Promise<void> {
+    this.#requestedName = name
     this.failure = null
     this.key.locked = null
     this.phase = 'starting'
@@ -251,6 +274,7 @@ export class ThisTab implements AskableNode {
         passphrase,
         forget,
         afresh,
+        temporary,
         place: this.#around.settings.place,
         page: this.#around.page
       })
@@ -306,7 +330,8 @@ export class ThisTab implements AskableNode {
 
   #remember({ name, networkId }: Status, place: string | null): void {
     const { settings } = this.#around
-    settings.change({ wasNode: true, name, place })
+    // A node in memory holds no slot, and the tab must still find its stored agent after a reload.
+    settings.change({ wasNode: true, name, place: place ?? settings.place })
     if (settings.room !== null || this.server?.networkId !== networkId || settings.network === networkId) return
     settings.change({ network: networkId, earlier: settings.network })
   }

@@ -1,0 +1,19 @@
+/** The room in which this tab's student has entered a name, so that they are asked only once. */
+import { browserStorage } from '../state/remembered'
+
+const KEY = 'quorumble.class'
+
+/** Stands in for sessionStorage where that is blocked or full. */
+let inMemory: string | null = null
+
+/** The room's network id, or null. */
+export const namedIn = (): string | null => inMemory ?? browserStorage('sessionStorage')?.getItem(KEY) ?? null
+
+export function rememberNamedIn(networkId: string): void {
+  inMemory = networkId
+  try {
+    browserStorage('sessionStorage')?.setItem(KEY, networkId)
+  } catch {
+    // The student is asked again after a reload.
+  }
+}

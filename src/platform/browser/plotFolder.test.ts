@@ -1,0 +1,53 @@
+import 'fake-indexeddb/auto'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { hasPlots, openPlotFolder, removePlots } from './plotFolder'
+
+const owner = new Uint8Array(32).fill(7)
+const rejectWith = (name: string) => () => Promise.reject(new DOMException('the browser’s words', name))
+
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
+
+describe('plots in a browser', () => {
+  it.each([
+    ['an insecure origin', undefined],
+    ['a private window of Firefox', { getDirectory: rejectWith('SecurityError') }],
+    ['a private window of Safari', { getDirectory: rejectWith('UnknownError') }]
+  ])('are kept in IndexedDB in %s, without indexedDB.databases()', async (_, storage) => {
+    vi.stubGlobal('navigator', { storage })
+    vi.spyOn(indexedDB, 'databases').mockRejectedValue(new TypeError('not a function'))
+    expect([await hasPlots(owner), await hasPlots(owner)]).toEqual([false, false])
+    const folder = await openPlotFolder(owner)
+    const disk = await folder.open('a.plot')
+    await disk.write(0, Uint8Array.of(1, 2, 3))
+    expect(await disk.read(1, 9)).toEqual(Uint8Array.of(2, 3))
+    expect([await hasPlots(owner), await folder.names()]).toEqual([true, ['a.plot']])
+    await removePlots(owner)
+    expect(await hasPlots(owner)).toBe(false)
+  })
+
+  it('are absent, and refused with the cause, where nothing can be stored', async () => {
+    vi.stubGlobal('navigator', {})
+    vi.stubGlobal('indexedDB', undefined)
+    expect(await hasPlots(owner)).toBe(false)
+    await removePlots(owner)
+    await expect(openPlotFolder(owner)).rejects.toThrow('Allow site data')
+  })
+
+  it.each([
+    ['NoModificationAllowedError', 'Another tab has this plot open'],
+    ['InvalidStateError', 'Another tab has this plot open'],
+    ['QuotaExceededError', 'no more room'],
+    ['UnknownError', 'the browser’s words']
+  ])('report %s on opening as “%s”', async (name, message) => {
+    const directory = { getFileHandle: async () => ({ createSyncAccessHandle: rejectWith(name) }) }
+    vi.stubGlobal('navigator', { storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) } })
+    vi.useFakeTimers()
+    const refused = expect((await openPlotFolder(owner)).open('a.plot')).rejects.toThrow(message)
+    await vi.runAllTimersAsync()
+    await refused
+  })
+})

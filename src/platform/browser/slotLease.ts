@@ -1,0 +1,121 @@
+/**
+ * A substitute for Web Locks on insecure origins.
+ *
+ * A lease row names the holder of a slot by a random token. The holder keeps a connection open to
+ * an empty database named after that token, its guard. A browser deletes a database only after all
+ * connections to it have closed, and closes a tab's connections when the tab ends. A successful
+ * deletion therefore proves that the holder is gone, whereas a busy or frozen holder keeps its slot
+ * without running any code.
+ */
+import { deleteDB } from 'idb'
+import type { IDBPDatabase } from 'idb'
+import { openDatabase } from './idbOpen'
+import { withOriginDatabase } from './originDb'
+
+/** How often a holder checks its lease. Two tabs on one database cost traffic, not safety. */
+const LEASE_CHECK_MS = 2_000
+
+const guardName = (token: string): string => `quorumble-lease/${token}`
+
+const holderOf = (name: string): Promise<string | null> => withOriginDatabase(async db => (await db.get('leases', name))?.token ?? null)
+
+/** Compare and swap, so that only one of several tabs gets a free slot. Null means no holder. */
+function swapHolder(name: string, expected: string | null, next: string | null): Promise<boolean> {
+  return withOriginDatabase(async db => {
+    const tx = db.transaction('leases', 'readwrite')
+    const swap = async (): Promise<boolean> => {
+      if (((await tx.store.get(name))?.token ?? null) !== expected) return false
+      await (next === null ? tx.store.delete(name) : tx.store.put({ name, token: next }))
+      return true
+    }
+    const [swapped] = await Promise.all([swap(), tx.done])
+    return swapped
+  })
+}
+
+/** Creates and deletes a database: a measure of how slowly the browser's storage works now. */
+async function storageRoundTrip(): Promise<void> {
+  const name = guardName('probe')
+  const db = await openDatabase(name, 1)
+  db.close()
+  await deleteDB(name)
+}
+
+/** One tab's attempts to lease a slot, and the lease once it has one. */
+export class SlotLease {
+  readonly #token: string
+  readonly #onLost: () => void
+  /** By token: the deletion of that holder's guard, which settles when the holder is gone. */
+  readonly #departures = new Map<string, Promise<true>>()
+  /** Tokens of holders that an earlier attempt found. */
+  readonly #seen = new Set<string>()
+  #guard: IDBPDatabase | null = null
+  #timer: ReturnType<typeof setTimeout> | undefined
+  #closed = false
+
+  /** @param onLost the lease no longer names this tab */
+  constructor(token: string, onLost: () => void) {
+    this.#token = token
+    this.#onLost = onLost
+  }
+
+  /** @returns a function that releases the slot, or null while another tab may hold it */
+  async tryTake(name: string): Promise<(() => Promise<void>) | null> {
+    const holder = await holderOf(name)
+    if (holder !== null && !(await this.#isGone(holder))) return null
+    await this.#openGuard()
+    if (!(await swapHolder(name, holder, this.#token))) return null
+    this.#watch(name)
+    return async () => {
+      this.close()
+      // Without its guard the row holds nothing, so failing to remove it is harmless.
+      await swapHolder(name, this.#token, null).catch(() => undefined)
+    }
+  }
+
+  close(): void {
+    this.#closed = true
+    clearTimeout(this.#timer)
+    if (this.#guard === null) return
+    this.#guard.close()
+    this.#guard = null
+    deleteDB(guardName(this.#token)).catch(() => undefined)
+  }
+
+  async #isGone(holder: string): Promise<boolean> {
+    // A deletion cannot be cancelled, so the caller first gets a chance to probe the holder.
+    if (!this.#seen.has(holder)) {
+      this.#seen.add(holder)
+      return false
+    }
+    const departure = this.#departures.get(holder) ?? deleteDB(guardName(holder)).then(() => true as const)
+    this.#departures.set(holder, departure)
+    // Racing against storage instead of a timer keeps a slow disk from looking like a live holder.
+    return Promise.race([departure, storageRoundTrip().then(() => false)])
+  }
+
+  async #openGuard(): Promise<void> {
+    this.#guard ??= await openDatabase(guardName(this.#token), 1, {
+      // Staying open when another tab asks for the deletion is the guard's purpose.
+      blocking: () => undefined,
+      // WebKit closes the connections of a suspended page. The next check reopens the guard.
+      terminated: () => (this.#guard = null)
+    })
+    if (this.#closed) this.close()
+  }
+
+  #watch(name: string): void {
+    const check = async (): Promise<void> => {
+      // An unreadable database says nothing about the lease; the node's store reports the fault.
+      const holder = await holderOf(name).catch(() => this.#token)
+      if (this.#closed) return
+      if (holder !== this.#token) {
+        this.close()
+        return this.#onLost()
+      }
+      await this.#openGuard().catch(() => undefined)
+      this.#watch(name)
+    }
+    if (!this.#closed) this.#timer = setTimeout(() => void check(), LEASE_CHECK_MS)
+  }
+}

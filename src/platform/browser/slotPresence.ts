@@ -1,0 +1,65 @@
+/**
+ * Lets the holder of an identity slot confirm that it is running, so that other tabs can skip the
+ * slot at once. Silence proves nothing: the holder may be busy, throttled or frozen.
+ */
+import { openChannel } from './openChannel'
+
+/** How long one probe waits: an idle worker answers within a few milliseconds. */
+const PROBE_MS = 300
+
+interface Probe {
+  kind: 'ask' | 'answer'
+  /** The slot's name. */
+  name: string
+  /** Identifies the tab that asks. */
+  token: string
+}
+
+export class SlotPresence {
+  /** `crypto.randomUUID` would need a secure origin. */
+  readonly token = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')
+  readonly #channel = openChannel('quorumble/slots')
+  /** Slots whose holders have answered, however late. */
+  readonly #answered = new Set<string>()
+  #held: string | null = null
+  #onAnswer: (() => void) | null = null
+
+  constructor() {
+    this.#channel?.addEventListener('message', event => this.#receive(event.data as Probe))
+  }
+
+  /** Answers probes for this slot from now on. */
+  hold(name: string): void {
+    this.#held = name
+  }
+
+  /** Whether the slot's holder has answered, after at most PROBE_MS. One probe at a time. */
+  async probe(name: string): Promise<boolean> {
+    await new Promise<void>(resolve => {
+      const timer = setTimeout(resolve, PROBE_MS)
+      this.#onAnswer = () => {
+        if (!this.#answered.has(name)) return
+        clearTimeout(timer)
+        resolve()
+      }
+      this.#send({ kind: 'ask', name, token: this.token })
+    })
+    return this.#answered.has(name)
+  }
+
+  close(): void {
+    this.#held = null
+    this.#channel?.close()
+  }
+
+  #receive({ kind, name, token }: Probe): void {
+    if (kind === 'ask' && name === this.#held) this.#send({ kind: 'answer', name, token })
+    if (kind !== 'answer' || token !== this.token) return
+    this.#answered.add(name)
+    this.#onAnswer?.()
+  }
+
+  #send(probe: Probe): void {
+    this.#channel?.postMessage(probe)
+  }
+}

@@ -1,0 +1,116 @@
+import 'fake-indexeddb/auto'
+import { openDB } from 'idb'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import type { StartOptions } from '../bridge/api'
+import type { Missing } from '../bridge/views'
+import { databaseName } from '../platform/browser/idbStore'
+import { foundNetwork } from './foundNetwork'
+import { freshIdentity } from './identity'
+import { openStore } from './openStore'
+import { usableTransports } from './usableTransports'
+
+let networks = 0
+let network = ''
+let missing: Missing[] = []
+
+beforeEach(() => {
+  network = (++networks).toString(16).padStart(16, 'f')
+  missing = []
+  vi.stubGlobal('navigator', {})
+})
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
+
+/** Starts and stops like a node. @returns the name of the agent and where it was kept */
+async function visit(nameIfNew: string, temporary = false) {
+  const { store, slot } = await openStore(network, missing, { temporary })
+  const { name } = await store.identity(() => freshIdentity(nameIfNew))
+  await store.close()
+  await slot?.release()
+  return { name, slot: slot?.slot ?? 'memory' }
+}
+
+/** Makes opening fail for databases whose name starts with `prefix`. */
+function failOpening(prefix: string, error: DOMException) {
+  const open = indexedDB.open.bind(indexedDB)
+  return vi.spyOn(indexedDB, 'open').mockImplementation((name, version) => {
+    if (name.startsWith(prefix)) throw error
+    return open(name, version)
+  })
+}
+
+describe('the store of a starting node', () => {
+  it.each([
+    ['QuotaExceededError', 'full'],
+    ['UnknownError', 'unavailable'],
+    ['VersionError', 'unavailable'],
+    ['AbortError', 'closed']
+  ])('fails on %s and has the same agent at the next attempt', async (name, code) => {
+    await visit('Ada')
+    const failing = failOpening('quorumble/', new DOMException('failed', name))
+    await expect(visit('Bob')).rejects.toMatchObject({ code })
+    failing.mockRestore()
+    expect(await visit('Bob')).toEqual({ name: 'Ada', slot: 0 })
+  })
+
+  it.each([
+    ['Firefox', new DOMException('The operation is insecure.', 'SecurityError')],
+    ['Chromium', new DOMException('The user denied permission to access the database.', 'UnknownError')]
+  ])('is in memory, and says so, where %s blocks site data', async (_, error) => {
+    failOpening('', error)
+    expect(await visit('Ada')).toEqual({ name: 'Ada', slot: 'memory' })
+    expect(missing).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
+  })
+
+  it('leaves the stored agent alone when a temporary one is asked for', async () => {
+    await visit('Ada')
+    expect(await visit('Bob', true)).toEqual({ name: 'Bob', slot: 'memory' })
+    expect(await visit('Cy')).toEqual({ name: 'Ada', slot: 0 })
+  })
+
+  it('names a full disk as the cause when the database cannot be created', async () => {
+    const create = IDBDatabase.prototype.createObjectStore
+    vi.spyOn(IDBDatabase.prototype, 'createObjectStore').mockImplementation(function (this: IDBDatabase, ...args) {
+      if (args[0] === 'chunks') throw new DOMException('no room', 'QuotaExceededError')
+      return create.apply(this, args)
+    })
+    await expect(visit('Ada')).rejects.toMatchObject({ code: 'full' })
+  })
+
+  it('waits for as long as another tab blocks the database', async () => {
+    await visit('Ada')
+    const name = databaseName(network, 0)
+    const otherTab = await openDB(name)
+    // An upgrade that is blocked holds up every later open. This one aborts, so nothing changes.
+    const upgrade = indexedDB.open(name, 99)
+    upgrade.onupgradeneeded = () => upgrade.transaction!.abort()
+    upgrade.onerror = event => event.preventDefault()
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const opens = vi.spyOn(indexedDB, 'open')
+    const visiting = visit('Bob')
+    await vi.waitFor(() => expect(opens).toHaveBeenCalledWith(name, expect.anything()), { timeout: 10_000 })
+    await vi.advanceTimersByTimeAsync(60_000)
+    otherTab.close()
+    expect(await visiting).toEqual({ name: 'Ada', slot: 0 })
+  })
+})
+
+it('does not found a second network when the stored one cannot be read', async () => {
+  const options = { name: null } as StartOptions
+  const { networkId } = await foundNetwork(options, missing)
+  const failing = failOpening('', new DOMException('failed', 'UnknownError'))
+  await expect(foundNetwork(options, missing)).rejects.toMatchObject({ code: 'unavailable' })
+  failing.mockRestore()
+  expect((await foundNetwork(options, missing)).networkId).toBe(networkId)
+})
+
+it('uses only the server where BroadcastChannel is refused, and fails with the cause if there is none', () => {
+  vi.stubGlobal('BroadcastChannel', undefined)
+  const options = { transports: { tab: true, webrtc: true, relay: true }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] } as StartOptions
+  expect(usableTransports(options, missing)).toEqual({ tab: false, webrtc: true, relay: true })
+  expect(missing).toMatchObject([{ what: 'Links between tabs' }])
+  expect(() => usableTransports({ ...options, relays: [] }, missing)).toThrow('there is no server')
+})

@@ -1,0 +1,40 @@
+/** Tells the user what a starting node is waiting for when the browser's storage is slow. */
+
+/** Storage normally answers within milliseconds; after this long the wait needs explaining. */
+const SLOW_STORAGE_MS = 3_000
+
+const WAITING_FOR_DATABASE =
+  'Waiting for the browser’s storage, where your agent is kept. The device may be busy. If this takes long, close other tabs of this site.'
+
+const WAITING_FOR_TAB = 'Waiting for another tab that holds this agent and does not respond. Switch to that tab or close it.'
+
+export class StorageWait {
+  #timer: ReturnType<typeof setTimeout> | undefined
+  #hasWarned = false
+
+  /** @param tell reports that a wait which caused a warning is over */
+  constructor(
+    private readonly warn: (sentence: string) => void,
+    private readonly tell: (sentence: string) => void
+  ) {}
+
+  /** Waits for one storage step without a time limit, and warns if it is slow. */
+  async for<T>(step: Promise<T>): Promise<T> {
+    this.#timer = setTimeout(() => this.#explain(WAITING_FOR_DATABASE), SLOW_STORAGE_MS)
+    const result = await step.finally(() => clearTimeout(this.#timer))
+    if (this.#hasWarned) this.tell('The browser’s storage has answered.')
+    this.#hasWarned = false
+    return result
+  }
+
+  /** The current step is known to wait for another tab, not for the database. */
+  blameTab(): void {
+    clearTimeout(this.#timer)
+    this.#explain(WAITING_FOR_TAB)
+  }
+
+  #explain(sentence: string): void {
+    this.#hasWarned = true
+    this.warn(sentence)
+  }
+}
