@@ -37,6 +37,13 @@ function setUp(store: NodeStore, keepsAll = false) {
 }
 
 describe('StoreKeeper', () => {
+  it('does not claim that data is in memory only before the store has said so', async () => {
+    const { keeper } = setUp(new MemoryStore())
+    expect(keeper.view(CACHE).kind).not.toBe('memory')
+    await keeper.measure()
+    expect(keeper.view(CACHE).kind).toBe('memory')
+  })
+
   it('prunes a full disk down to the newest snapshot by itself, says so, and writes on without losing a block (T087)', async () => {
     const store = new MemoryStore(new MemoryMedium(1000))
     await store.init(new Uint8Array(1))

@@ -46,7 +46,8 @@ export class StoreKeeper {
   #stopped = false
   #waiting = 0
   #usageAt = 0
-  #usage: StoreUsage = { kind: 'memory', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
+  /** Only a disk can be slow to report its usage, so that is assumed until the first answer. */
+  #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
   #snapshots: StorageView['snapshots'] = []
   #prunedTo = 0
   /** What the store has found amiss, as far as it was told. */
