@@ -2,6 +2,7 @@
   import { onMount, tick } from 'svelte'
   import type { EventView } from '../bridge/views'
   import { PART_MISSING } from '../bridge/client'
+  import { webAssemblyProblem } from '../bridge/webAssembly'
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './context'
   import { tabMark } from './tabMark'
@@ -41,6 +42,7 @@
   const route = $derived(app.router.route)
   /** Changes only when another screen is wanted, so that going from block to block keeps the screen. */
   const screen = $derived(route.screen as keyof typeof LOADERS)
+  const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let moved = false
   /** The first own block that wins is news; after that the feed tells of them. */
@@ -151,7 +153,9 @@
     {#await import('./components/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
   {/if}
   <Siblings />
-  {#if route.screen === 'now'}
+  {#if wasmProblem !== null && route.screen !== 'learn'}
+    {#await import('./screens/NoWebAssembly.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
+  {:else if route.screen === 'now'}
     <Now />
   {:else if route.screen === 'unknown'}
     <h1 tabindex="-1">{t.notFound.heading}</h1>

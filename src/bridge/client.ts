@@ -9,6 +9,7 @@ import type { Update } from './views'
 import { hearingAll } from './changedBlocks'
 import { SurelyWorker } from './surelyWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
+import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
 
 /** The page hears this event when a part of it could not be loaded. Vite says so for what is imported, this file for workers. */
 export const PART_MISSING = 'vite:preloadError'
@@ -31,7 +32,7 @@ export interface Backend {
   openProof(): Connection<ProofApi>
 }
 
-export const workerBackend: Backend = {
+const workers: Backend = {
   openSim() {
     return connect<SimApi, SimUpdate>(
       new SurelyWorker(() => new Worker(new URL('../../workers/sim.worker.ts', import.meta.url), { type: 'module', name: 'quorumble simulation' }))
@@ -49,6 +50,25 @@ export const workerBackend: Backend = {
     )
   }
 }
+
+/** Without WebAssembly no worker can load, so none is started and every request fails with the reason. */
+function unavailable(message: string): Backend {
+  const failed = <Api>(): Connection<Api> => ({
+    api: wrap<Api>(new MessageChannel().port1) as unknown as Api,
+    onFailure: handler => queueMicrotask(() => handler(message)),
+    close: () => undefined
+  })
+  return {
+    openSim: failed,
+    openProof: failed,
+    openNode() {
+      throw new Error(message)
+    }
+  }
+}
+
+const problem = webAssemblyProblem()
+export const workerBackend: Backend = problem === null ? workers : unavailable(WEB_ASSEMBLY_MESSAGES[problem])
 
 /** Puts one question to a worker of its own, which ends with the answer. */
 export async function askOnce<Api, T>(connection: Connection<Api>, question: (api: Api) => Promise<Result<T>>): Promise<Result<T>> {

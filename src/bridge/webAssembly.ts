@@ -1,0 +1,27 @@
+/**
+ * Detects whether WebAssembly is usable. The node, the simulator and the proof checker all need it:
+ * their SSZ libraries compile a SHA-256 module as soon as they are imported.
+ */
+
+/** `disabled` by the browser, or `blocked` by the content security policy of the page's host. */
+export type WebAssemblyProblem = 'disabled' | 'blocked'
+
+/** The magic number and the version: the smallest valid module. */
+const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)
+
+/** @returns null if WebAssembly works */
+export function webAssemblyProblem(): WebAssemblyProblem | null {
+  if (typeof WebAssembly === 'undefined') return 'disabled'
+  try {
+    void new WebAssembly.Module(EMPTY_MODULE)
+    return null
+  } catch {
+    return 'blocked'
+  }
+}
+
+/** Cause and remedy, for callers that have no screen of their own, such as the console. */
+export const WEB_ASSEMBLY_MESSAGES: Record<WebAssemblyProblem, string> = {
+  disabled: 'WebAssembly is switched off in this browser. Exclude this site from Lockdown Mode or a similar security setting, then reload.',
+  blocked: "This site's content security policy blocks WebAssembly. Its operator must add 'wasm-unsafe-eval' to script-src."
+}
