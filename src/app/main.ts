@@ -33,7 +33,12 @@ const session = new Session({
   backend: workerBackend,
   bootstrap: async () => (await joining()).fetchBootstrap(document.baseURI),
   rtcWire: async () => (await joining()).openRtcWire(),
-  page: { secureContext: isSecureContext, origin: location.origin, debug: new URLSearchParams(location.search).get('debug') },
+  page: {
+    secureContext: isSecureContext,
+    origin: location.origin,
+    hasWebRtc: typeof RTCPeerConnection === 'function',
+    debug: new URLSearchParams(location.search).get('debug')
+  },
   keepData: 'storage' in navigator && 'persist' in navigator.storage ? () => navigator.storage.persist() : null,
   settings,
   programs: async () => new (await import('./state/node/agentPrograms')).AgentPrograms(storage),

@@ -65,6 +65,8 @@ export interface StartOptions {
   page: {
     secureContext: boolean
     origin: string
+    /** Whether the browser has WebRTC; assumed if omitted. */
+    hasWebRtc?: boolean
     /** Namespaces of libp2p's debug log to print to the console. */
     debug?: string | null
   }

@@ -12,7 +12,13 @@ export function whatIsMissing(options: StartOptions): Missing[] {
       remedy: 'Open the page by https:// or as http://localhost.'
     })
   }
-  if (!options.transports.webrtc)
+  if (options.page.hasWebRtc === false)
+    missing.push({
+      what: 'WebRTC',
+      effect: 'This browser has no WebRTC, or it is switched off. Other devices are reached through the relay, and only while its server runs.',
+      remedy: 'For direct links, allow WebRTC in the browser’s settings and extensions, or use another browser.'
+    })
+  else if (!options.transports.webrtc)
     missing.push({ what: 'WebRTC', effect: 'Switched off: everything goes through the relay.', remedy: 'Switch WebRTC on below and restart the node.' })
   if (options.relays.length === 0)
     missing.push({

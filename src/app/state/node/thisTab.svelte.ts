@@ -301,7 +301,9 @@ export class ThisTab implements AskableNode {
   }
 
   #network(server: Bootstrap) {
-    return networkOptions(this.#around.settings, server, this.agent.programs?.peers ?? [])
+    const options = networkOptions(this.#around.settings, server, this.agent.programs?.peers ?? [])
+    if (this.#around.page.hasWebRtc === false) options.transports.webrtc = false
+    return options
   }
 
   #enter(step: StartStep): void {
