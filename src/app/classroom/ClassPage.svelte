@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte'
   import { classText as c } from '../i18n/classroom'
+  import { keepScreenOn } from '../wakeLock'
   import Board from './Board.svelte'
   import { ClassLine } from './classLine.svelte'
   import { Past } from './past.svelte'
@@ -27,6 +28,8 @@
     clearInterval(timer)
     line?.end()
   })
+
+  $effect(() => (view === 'past' ? undefined : keepScreenOn()))
 
   const now = $derived(clock + (line?.aheadMs ?? 0))
   const woundTo = $derived(line?.board?.woundTo ?? null)

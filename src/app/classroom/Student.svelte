@@ -5,6 +5,7 @@
   import { classOrder } from '../memes/classOrder.svelte'
   import { eraseAgent } from '../state/node/replace'
   import { markAt } from '../marks/marks'
+  import { keepScreenOn } from '../wakeLock'
   import Mark from '../components/Mark.svelte'
   import { Deeds } from './deeds.svelte'
   import { namedIn, rememberNamedIn } from './namedIn'
@@ -35,6 +36,8 @@
     classOrder.hidden = board?.hidden ?? []
     classOrder.studioLocked = board?.studioLocked ?? false
   })
+  const isInClass = $derived(me !== null)
+  $effect(() => (isInClass ? keepScreenOn() : undefined))
   let editing = $state(false)
   let name = $state('')
 
