@@ -1,17 +1,26 @@
 /** Copying, also where the page is not a secure context (a teacher's laptop) and the clipboard API is missing. */
 
-/** @returns false when the browser allows neither way */
-export async function copyText(text: string): Promise<boolean> {
+/**
+ * Call this directly in the click handler and pass a promise if the text is not ready yet: Safari
+ * refuses a write that starts after an `await`.
+ * @returns false when the browser allows neither way
+ */
+export async function copyText(text: string | Promise<string>): Promise<boolean> {
   try {
-    await navigator.clipboard.writeText(text)
+    // Firefox has ClipboardItem from version 127.
+    if (typeof text === 'string' || typeof ClipboardItem === 'undefined') await navigator.clipboard.writeText(typeof text === 'string' ? text : await text)
+    else await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text.then(ready => new Blob([ready], { type: 'text/plain' })) })])
     return true
   } catch {
-    return copyBySelection(text)
+    return copyBySelection(await text)
   }
 }
 
 function copyBySelection(text: string): boolean {
+  const focused = document.activeElement as HTMLElement | null
   const field = document.createElement('textarea')
+  // Keeps a phone's keyboard closed.
+  field.readOnly = true
   field.value = text
   field.className = 'visually-hidden'
   // An open modal dialog makes the rest of the page inert; the field must be inside it.
@@ -21,5 +30,6 @@ function copyBySelection(text: string): boolean {
   // oxlint-disable-next-line typescript/no-deprecated -- the only command that works on an insecure origin
   const done = document.execCommand('copy')
   field.remove()
+  focused?.focus({ preventScroll: true })
   return done
 }

@@ -12,7 +12,7 @@
   const { announcer } = useApp()
 
   async function copy() {
-    const done = await copyText(typeof text === 'string' ? text : await text())
+    const done = await copyText(typeof text === 'string' ? text : text())
     announcer.answer(done ? t.copied(what) : t.copyFailed)
   }
 </script>

@@ -151,7 +151,7 @@
   }
 
   async function share() {
-    const link = `${location.origin}${location.pathname}#/agent/shared/${await pack(work.program)}`
+    const link = pack(work.program).then(packed => `${location.origin}${location.pathname}#/agent/shared/${packed}`)
     announcer.answer((await copyText(link)) ? t.copied(text.shareName) : t.copyFailed)
   }
 

@@ -1,0 +1,38 @@
+import { afterEach, expect, it, vi } from 'vitest'
+import { copyText } from './clipboard'
+
+afterEach(() => void vi.unstubAllGlobals())
+
+function pageWith(execCommand) {
+  const field = { select: vi.fn(), remove: vi.fn() }
+  const button = { focus: vi.fn() }
+  vi.stubGlobal('document', { activeElement: button, createElement: () => field, querySelector: () => null, body: { append() {} }, execCommand })
+  return { field, button }
+}
+
+it('starts the write during the click, before the text is ready', async () => {
+  const write = vi.fn(async () => undefined)
+  vi.stubGlobal('navigator', { clipboard: { write } })
+  vi.stubGlobal('ClipboardItem', function (parts) {
+    return parts
+  })
+  const copied = copyText(Promise.resolve('a link'))
+  expect(write).toHaveBeenCalledOnce()
+  expect(await copied).toBe(true)
+  const [[[item]]] = write.mock.calls
+  expect(await (await item['text/plain']).text()).toBe('a link')
+})
+
+it('copies a selection on plain http, and gives the focus back', async () => {
+  vi.stubGlobal('navigator', {})
+  const { field, button } = pageWith(() => true)
+  expect(await copyText(Promise.resolve('a link'))).toBe(true)
+  expect(field.value).toBe('a link')
+  expect(button.focus).toHaveBeenCalled()
+})
+
+it('returns false when the browser refuses both ways', async () => {
+  vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) } })
+  pageWith(() => false)
+  expect(await copyText('a link')).toBe(false)
+})
