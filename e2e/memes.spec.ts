@@ -438,7 +438,7 @@ describe('hostile memes (F-37)', () => {
     ['page.png', 'image/png', Buffer.from('<!doctype html><script>window.pwned=1</script>'), /Nothing else is opened/],
     ['huge.png', 'image/png', bomb(20_000), /was not opened/],
     ['cut.png', 'image/png', bomb(64).subarray(0, 50), /cannot read this picture/],
-    ['fat.png', 'image/png', Buffer.concat([bomb(64), Buffer.alloc(9_000_000)]), /larger than 8 MB/]
+    ['fat.png', 'image/png', Buffer.concat([bomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
   ] as const)('the picture %s is refused by its header', (name, mimeType, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]

@@ -103,10 +103,11 @@ export const memeText = {
     facts: (width: number, height: number, bytes: number) => `${width} × ${height}, ${byteSize(bytes)}, re-encoded here.`,
     inUse: 'With a picture of your own a meme cannot be published. Remove the picture, or save as PNG.',
     refused: {
-      'not-a-picture': 'This file is no PNG, JPEG, WebP or GIF. Nothing else is opened.',
-      'too-large-file': 'The file is larger than 8 MB. Choose a smaller one.',
-      'too-many-pixels': 'The file says that it holds more than 16 million pixels, or a side above 8192. It was not opened.',
-      'cannot-decode': 'The browser cannot read this picture.',
+      'not-a-picture': 'This file is not a PNG, JPEG, WebP or GIF. Nothing else is opened. Save a HEIC or RAW photo as JPEG first.',
+      'too-large-file': 'The file is larger than 32 MB. Choose a smaller one.',
+      'too-many-pixels':
+        'The picture is too large and was not opened. A JPEG may have 65 megapixels, other formats 16, and a side 16,384 pixels. Choose a smaller one.',
+      'cannot-decode': 'The browser cannot read this picture. It may be damaged, or too large for this device. Choose another one.',
       'too-large-encoded': 'It stays above 100 kB however it is encoded. Choose a simpler picture.'
     }
   },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { FILE_BYTES_MAX, groundFor, pictureFault, pictureSize } from './pictureFile'
+import { FILE_BYTES_MAX, groundFor, openPicture, pictureFault, pictureSize } from './pictureFile'
 
 const bytesOf = (...parts: (string | number[])[]) => {
   const bytes = parts.flatMap(part => (typeof part === 'string' ? Array.from({ length: part.length }, (_, i) => part.charCodeAt(i)) : part))
@@ -39,6 +39,8 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     ['jpeg', jpeg(20_000, 20_000)],
     ['webp', webpX(20_000, 20_000)],
     ['webp, lossless', webpLossless(16_384, 16_384)],
+    ['a 108-megapixel JPEG', jpeg(12_000, 9000)],
+    ['a PNG as large as a photograph', png(8000, 6000)],
     ['a ribbon', png(20_000, 1)],
     ['a PNG that lies by wrapping around', png(0xffff_ffff, 0xffff_ffff)]
   ])('20,000² is refused: %s', (_, head) => expect(pictureFault(1000, head)).toBe('too-many-pixels'))
@@ -54,6 +56,18 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     ['a JPEG without a size', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
     ['a JPEG whose segment has no length', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
   ])('%s is not opened', (_, head) => expect(pictureFault(1000, head)).toBe('not-a-picture'))
+
+  it.each([
+    [5712, 4284],
+    [8064, 6048],
+    [9248, 6936],
+    [16_382, 3628]
+  ])('accepts a phone photograph of %i × %i', (width, height) => expect(pictureFault(20_000_000, jpeg(width, height))).toBeNull())
+
+  it('reports a file that cannot be read', async () => {
+    const offline = { size: 1000, slice: () => ({ arrayBuffer: () => Promise.reject(new DOMException('gone', 'NotReadableError')) }) }
+    expect(await openPicture(offline)).toBe('cannot-decode')
+  })
 
   it('a large file is not even read', () => expect(pictureFault(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
 })

@@ -3,11 +3,14 @@
  * JPEG, WebP or GIF (SVG and HTML above all) is not opened at all. What passes is drawn anew: no metadata, no original bytes.
  */
 
-/** Larger files are not read: a phone's photograph is about half of this. */
-export const FILE_BYTES_MAX = 8 * 1024 * 1024
+/** Larger files are not read: a 48-megapixel photograph is about half of this. */
+export const FILE_BYTES_MAX = 32 * 1024 * 1024
 /** Pixels that the decoder may be asked for: 64 MB of memory. */
 const PIXELS_MAX = 16_000_000
-const SIDE_MAX = 8192
+/** Pixels of a JPEG: phone cameras produce up to 64 megapixels, and the decoded picture is released at once. */
+const JPEG_PIXELS_MAX = 65_000_000
+/** Pixels on a side: enough for a panorama. */
+const SIDE_MAX = 16_384
 /** What is left of it: bytes, and pixels on a side. */
 const ENCODED_BYTES_MAX = 100 * 1024
 const ENCODED_SIDE = 1024
@@ -71,7 +74,8 @@ export function pictureFault(fileBytes: number, head: Uint8Array): PictureFault 
   if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   const size = pictureSize(head)
   if (size === null || size.width === 0 || size.height === 0) return 'not-a-picture'
-  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > PIXELS_MAX ? 'too-many-pixels' : null
+  const maxPixels = size.type === 'jpeg' ? JPEG_PIXELS_MAX : PIXELS_MAX
+  return size.width > SIDE_MAX || size.height > SIDE_MAX || size.width * size.height > maxPixels ? 'too-many-pixels' : null
 }
 
 export interface OwnPicture {
@@ -81,15 +85,15 @@ export interface OwnPicture {
 
 /** A square from its middle, re-encoded until it fits. */
 export async function openPicture(file: Blob): Promise<OwnPicture | PictureFault> {
+  // Reading, decoding and drawing can each fail: a cloud file may be offline, or memory may run out.
+  return decodeAndShrink(file).catch(() => 'cannot-decode')
+}
+
+async function decodeAndShrink(file: Blob): Promise<OwnPicture | PictureFault> {
   const head = new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer())
   const fault = pictureFault(file.size, head)
   if (fault !== null) return fault
-  let decoded: ImageBitmap
-  try {
-    decoded = await createImageBitmap(new Blob([file], { type: `image/${pictureSize(head)!.type}` }))
-  } catch {
-    return 'cannot-decode'
-  }
+  const decoded = await createImageBitmap(new Blob([file], { type: `image/${pictureSize(head)!.type}` }))
   try {
     return await encodeSmall(decoded)
   } finally {
@@ -125,6 +129,7 @@ async function encodeSmall(decoded: ImageBitmap): Promise<OwnPicture | PictureFa
     const side = Math.min(most, square)
     const canvas = new OffscreenCanvas(side, side)
     const context = canvas.getContext('2d')!
+    context.imageSmoothingQuality = 'high'
     context.fillStyle = ground
     context.fillRect(0, 0, side, side)
     context.drawImage(decoded, left, top, square, square, 0, 0, side, side)
