@@ -8,6 +8,7 @@ const FOR_EVER_S = 31_536_000
 /**
  * The page runs its own scripts and nothing else. `ws:` and `wss:` stay open because a room's relay may be anywhere; WebAssembly is the
  * hash function. No COOP or COEP: nothing here needs shared memory, and they would keep the page out of other people's frames and links.
+ * There is no `frame-ancestors` for the same reason: teachers embed lessons in their course pages.
  */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
@@ -18,7 +19,6 @@ const CONTENT_SECURITY_POLICY = [
   "object-src 'none'",
   "base-uri 'none'",
   "form-action 'none'",
-  "frame-ancestors 'self'",
   // The only two makers of trusted strings: Svelte's templates, and the addresses of this page's own workers.
   'trusted-types svelte-trusted-html quorumble-worker',
   "require-trusted-types-for 'script'"
