@@ -10,11 +10,13 @@
 <svg viewBox="0 0 {modules.length} {modules.length}" role="img" aria-label={label} shape-rendering="crispEdges"><path d={path} /></svg>
 
 <style>
-  /* Black on white in both themes: cameras expect it. */
+  /* Cameras expect black on white, whatever the theme, forced dark mode or high contrast. */
   svg {
     display: block;
     width: 100%;
     background: #fff;
     fill: #000;
+    color-scheme: only light;
+    forced-color-adjust: none;
   }
 </style>
