@@ -13,7 +13,7 @@
   const { session } = useApp()
   let open = $state(false)
   let answer = $state.raw<{ hash: string; result: Result<BlockAudit> } | null>(null)
-  const result = $derived(answer?.hash === hash ? answer.result : null)
+  const result = $derived(answer !== null && answer.hash === hash ? answer.result : null)
 
   // The node makes the trail when somebody wants to see it, and not before.
   $effect(() => {

@@ -12,7 +12,8 @@
   const { session } = useApp()
   let running = $state(false)
   let answer = $state.raw<{ id: number | string; result: Result<BlockCheck> } | null>(null)
-  const result = $derived(answer?.id === id ? answer.result : null)
+  // While the screen is being left, `id` is undefined.
+  const result = $derived(answer !== null && answer.id === id ? answer.result : null)
   const done = $derived(result?.ok ? result.value : null)
   const light = $derived(session.view.status?.role === 'light')
 
