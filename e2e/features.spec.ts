@@ -1,0 +1,165 @@
+/** Browser features that are missing, refused or forced on the page. */
+import { createServer } from 'node:http'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { launchBrowser, sharedBrowser } from './support/chromium'
+import { join, waitForStatus } from './support/node'
+import { consoleOf, openPage, showScreen } from './support/page'
+import { startServer } from './support/server'
+import type { RunningServer } from './support/server'
+import { waitFor } from './support/wait'
+
+const SOON_MS = 40_000
+
+let server: RunningServer
+const contexts: BrowserContext[] = []
+
+beforeAll(async () => {
+  server = await startServer({ intervalMs: 1000 })
+})
+afterEach(async () => {
+  for (const context of contexts.splice(0)) await context.close()
+})
+afterAll(() => server?.stop())
+
+async function newContext(options: BrowserContextOptions = {}, browser?: Browser): Promise<BrowserContext> {
+  const context = await (browser ?? (await sharedBrowser())).newContext({ reducedMotion: 'reduce', ...options })
+  contexts.push(context)
+  return context
+}
+
+const uncaught = (page: Page) => consoleOf(page).filter(line => line.startsWith('uncaught'))
+
+describe('without WebAssembly', () => {
+  it('names the setting on every screen that needs it, and Learn still works', async () => {
+    const browser = await launchBrowser(['--js-flags=--jitless'])
+    try {
+      const context = await newContext({}, browser)
+      for (const hash of ['#/', '#/lab/lesson/1', '#/proof']) {
+        const page = await openPage(context, `${server.url}/${hash}`)
+        await page.getByRole('heading', { name: 'WebAssembly is switched off' }).waitFor()
+        expect(await page.locator('main').innerText()).toContain('Lockdown Mode')
+        expect(await page.evaluate(() => window.quorumble.checkProof('{}'))).toMatchObject({ ok: false, message: expect.stringContaining('WebAssembly') })
+        await page.getByRole('link', { name: 'Read the concepts' }).click()
+        await page.locator('.screen h1').waitFor()
+        expect(uncaught(page)).toEqual([])
+      }
+    } finally {
+      contexts.length = 0
+      await browser.close()
+    }
+  })
+
+  it('blames the host when its security policy is the cause, and keeps the identity', async () => {
+    const page = await openPage(await newContext(), server.url)
+    const { publicKey } = await join(page)
+    await page.route(`${server.url}/`, async route => {
+      const response = await route.fetch()
+      await route.fulfill({ response, headers: { ...response.headers(), 'content-security-policy': "script-src 'self'" } })
+    })
+    await page.reload()
+    await page.getByRole('heading', { name: 'This site blocks WebAssembly' }).waitFor()
+    await page.evaluate(() => window.quorumble.join().catch(() => null))
+    await page.unroute(`${server.url}/`)
+    await page.getByRole('button', { name: 'Reload' }).click()
+    await page.locator('h1.live').waitFor()
+    expect((await join(page)).publicKey).toBe(publicKey)
+  })
+})
+
+describe('the page', () => {
+  it('joins through the relay without WebRTC, and says that the browser lacks it', async () => {
+    const context = await newContext()
+    await context.addInitScript(() => delete window.RTCPeerConnection)
+    const page = await openPage(context, `${server.url}/?role=light`)
+    await join(page)
+    await waitForStatus(page, 'a final block', ({ finalHeight }) => finalHeight > 0, SOON_MS)
+    await showScreen(page, '#/node')
+    await page.getByText('This browser has no WebRTC').waitFor({ state: 'attached' })
+  })
+
+  it('leaves the block screen of a light node without an error', async () => {
+    const page = await openPage(await newContext(), `${server.url}/?role=light#/chain/block/1`)
+    await join(page)
+    await page.getByText('Check it without the state').waitFor()
+    await showScreen(page, '#/proof')
+    await page.locator('input[type=file]').waitFor({ state: 'attached' })
+    expect(uncaught(page)).toEqual([])
+  })
+
+  it('shows a lesson inside a frame of another site', async () => {
+    const html = `<iframe width="800" height="580" src="${server.url}/#/lab/lesson/5"></iframe>`
+    const course = createServer((_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end(html))
+    await new Promise(resolve => course.listen(0, '127.0.0.1', resolve))
+    try {
+      const page = await openPage(await newContext(), `http://localhost:${course.address().port}/`)
+      await page.frameLocator('iframe').getByRole('button', { name: 'Let it run' }).waitFor()
+      expect(uncaught(page)).toEqual([])
+    } finally {
+      course.close()
+    }
+  })
+
+  it('opens a 48-megapixel photograph in the meme studio', async () => {
+    const page = await openPage(await newContext(), `${server.url}/#/memes`)
+    await page.getByRole('radio', { name: 'Photo' }).check({ force: true })
+    await page.locator('input[type=file]').evaluate(async input => {
+      const canvas = new OffscreenCanvas(8000, 6000)
+      Object.assign(canvas.getContext('2d'), { fillStyle: 'teal' }).fillRect(0, 0, 8000, 6000)
+      const picked = new DataTransfer()
+      picked.items.add(new File([await canvas.convertToBlob({ type: 'image/jpeg' })], 'photo.jpg'))
+      input.files = picked.files
+      input.dispatchEvent(new Event('change', { bubbles: true }))
+    })
+    const outcome = page.locator('.own').getByText('re-encoded here').or(page.locator('.own').getByRole('alert'))
+    expect(await outcome.innerText()).toContain('1024 × 1024')
+  })
+})
+
+describe('a class', () => {
+  it('keeps the QR code dark on light under forced dark mode and forced colours', async () => {
+    const page = await openPage(await newContext({ colorScheme: 'dark' }), `${server.url}/#/class`)
+    const reader = await (await newContext()).newPage()
+    const devtools = await page.context().newCDPSession(page)
+    for (const mode of ['plain', 'forced dark', 'forced colours']) {
+      await page.emulateMedia({ forcedColors: mode === 'forced colours' ? 'active' : 'none' })
+      await devtools.send('Emulation.setAutoDarkModeOverride', { enabled: mode === 'forced dark' })
+      for (const theme of ['light', 'dark']) {
+        await page.evaluate(name => (document.documentElement.dataset.theme = name), theme)
+        const png = await page.locator('.wall svg[shape-rendering=crispEdges]').first().screenshot()
+        const row = await reader.evaluate(
+          async bytes => {
+            const bitmap = await createImageBitmap(new Blob([Uint8Array.from(bytes)]))
+            const context = new OffscreenCanvas(bitmap.width, 1).getContext('2d')
+            context.drawImage(bitmap, 0, -Math.floor(bitmap.height / 2))
+            return [...context.getImageData(4, 0, bitmap.width - 8, 1).data.filter((_, i) => i % 4 === 1)]
+          },
+          [...png]
+        )
+        expect({ mode, theme, margin: row[0], darkest: Math.min(...row) }).toEqual({ mode, theme, margin: 255, darkest: 0 })
+      }
+    }
+  })
+
+  it('asks to keep the wall and a student’s screen on, and works when that is refused', async () => {
+    const open = async (hash: string) => {
+      const context = await newContext()
+      await context.addInitScript(() => {
+        WakeLock.prototype.request = async () => {
+          window.askedForWakeLock = true
+          throw new DOMException('power saving', 'NotAllowedError')
+        }
+      })
+      return openPage(context, `${server.url}/${hash}`)
+    }
+    const wall = await open('#/class')
+    await wall.locator('.wall').waitFor()
+    const student = await open('')
+    await student.getByLabel('Your name on the wall').fill('Anna')
+    await student.getByRole('button', { name: /^Join as/ }).click()
+    for (const page of [wall, student]) {
+      await waitFor('a wake lock request', () => page.evaluate(() => window.askedForWakeLock), Boolean, SOON_MS)
+      expect(uncaught(page)).toEqual([])
+    }
+  })
+})
