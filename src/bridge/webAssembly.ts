@@ -13,8 +13,7 @@ const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0)
 export function webAssemblyProblem(): WebAssemblyProblem | null {
   if (typeof WebAssembly === 'undefined') return 'disabled'
   try {
-    void new WebAssembly.Module(EMPTY_MODULE)
-    return null
+    return new WebAssembly.Module(EMPTY_MODULE) instanceof WebAssembly.Module ? null : 'disabled'
   } catch {
     return 'blocked'
   }
