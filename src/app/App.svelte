@@ -136,7 +136,7 @@
     </button>
     <ThemeButton />
   </header>
-  <StatusBar />
+  {#if wasmProblem === null}<StatusBar />{/if}
 </div>
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
   <!-- One thing at a time: what the room has become is told first. -->
