@@ -14,13 +14,13 @@ export async function launchChromium(proxyPort: number): Promise<Driver> {
   page.setDefaultTimeout(patience(COMMAND_MS))
   return {
     version: browser.version(),
-    goto: async url => void (await page.goto(url)),
-    reload: async () => void (await page.reload()),
+    goto: url => page.goto(url),
+    reload: () => page.reload(),
     evaluate: expression => page.evaluate<string>(expression),
     resize: size => page.setViewportSize(size),
     click: (x, y) => page.mouse.click(x, y),
     type: keys => page.keyboard.type(keys),
-    screenshot: async path => void (await page.screenshot({ path, caret: 'initial' })),
+    screenshot: path => page.screenshot({ path, caret: 'initial' }),
     close: () => browser.close()
   }
 }

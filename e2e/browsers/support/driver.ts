@@ -17,8 +17,8 @@ export const PHONE: Size = { width: 390, height: 844 }
 /** One browser with a fresh profile and a single tab. */
 export interface Driver {
   readonly version: string
-  goto(url: string): Promise<void>
-  reload(): Promise<void>
+  goto(url: string): Promise<unknown>
+  reload(): Promise<unknown>
   /** Evaluates an expression that yields a promise of a string. */
   evaluate(expression: string): Promise<string>
   /** Sets the size of the viewport in CSS pixels. */
@@ -28,6 +28,6 @@ export interface Driver {
   /** Presses the keys one after another. */
   type(keys: string): Promise<void>
   /** Writes a PNG of the viewport. */
-  screenshot(file: string): Promise<void>
+  screenshot(file: string): Promise<unknown>
   close(): Promise<void>
 }

@@ -34,13 +34,13 @@ export async function launchFirefox(proxyPort: number): Promise<Driver> {
   await page.setViewport(LAPTOP)
   return {
     version: (await browser.version()).replace(/^.*\//, ''),
-    goto: async url => void (await page.goto(url)),
-    reload: async () => void (await page.reload()),
+    goto: url => page.goto(url),
+    reload: () => page.reload(),
     evaluate: expression => page.evaluate(expression) as Promise<string>,
     resize: size => page.setViewport(size),
     click: (x, y) => page.mouse.click(x, y),
     type: keys => page.keyboard.type(keys),
-    screenshot: async path => void (await page.screenshot({ path, captureBeyondViewport: false })),
+    screenshot: path => page.screenshot({ path, captureBeyondViewport: false }),
     close: () => browser.close()
   }
 }

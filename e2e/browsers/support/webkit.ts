@@ -43,7 +43,7 @@ async function resize(session: WebDriver, wanted: Size): Promise<void> {
 
 /** Captures the X display: WebDriver's own screenshot may never return on a page that is still. */
 async function screenshot(session: WebDriver, display: string, file: string): Promise<void> {
-  const [outer, inner] = [await command(session.manage().window().getRect()), await viewportOf(session)]
+  const [outer, inner] = [await command<Size & { x: number; y: number }>(session.manage().window().getRect()), await viewportOf(session)]
   const height = Math.ceil(inner.height * ZOOM)
   const area = `${outer.width}x${height}+${outer.x}+${outer.y + outer.height - height}`
   const size = `${inner.width}x${inner.height}!`

@@ -32,10 +32,11 @@
     margin: 0 0 var(--gap-5);
   }
   legend {
-    margin-bottom: var(--gap-3);
+    /* Floating makes it a grid item. WebKit keeps a legend's `width: 100%` when the window narrows. */
+    float: left;
+    grid-column: 1 / -1;
     padding: 0 0 var(--gap-1);
     border-bottom: 1px solid var(--line);
-    width: 100%;
     font-size: var(--step-1);
     font-weight: 700;
   }

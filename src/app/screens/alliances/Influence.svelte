@@ -27,7 +27,7 @@
       <tr>
         <td><Agent publicKey={row.publicKey} {name} mine={row.publicKey === me} /></td>
         <td class="sum"
-          ><meter min="0" max="1000" value={row.influence} aria-hidden="true"></meter>
+          ><span class="bar" style:--filled="{row.influence / 10}%"></span>
           {row.influence}<ProofLink subject={`agent/${row.publicKey}`} what={text.proofOf(name)} /></td
         >
         <td class="small">{text.parts(row.reputation, row.allied, row.trusted, row.fame)}</td>
@@ -42,8 +42,13 @@
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }
-  meter {
+  /* Not a <meter>: each engine draws that differently, and WebKit ignores the dark theme. */
+  .bar {
+    display: inline-block;
     width: 3.5rem;
+    height: 0.5rem;
+    border-radius: 0.25rem;
+    background: linear-gradient(to right, var(--accent) var(--filled), var(--raised) 0);
     vertical-align: middle;
   }
 </style>
