@@ -31,12 +31,9 @@
     gap: var(--gap-4) var(--gap-5);
     margin: 0 0 var(--gap-5);
   }
+  /* No `width: 100%`: WebKit keeps the old width when the window narrows, which widens the page. */
   legend {
-    /* Floating makes it a grid item. WebKit keeps a legend's `width: 100%` when the window narrows. */
-    float: left;
-    grid-column: 1 / -1;
-    padding: 0 0 var(--gap-1);
-    border-bottom: 1px solid var(--line);
+    margin-bottom: var(--gap-3);
     font-size: var(--step-1);
     font-weight: 700;
   }
