@@ -10,6 +10,8 @@ import type { Tab } from './tab'
 
 /** A long screen is captured one viewport at a time, up to this many. */
 const MAX_PAGES = 3
+/** Screenshots on one sheet. */
+const CELLS = 12
 /** A sheet has one column per engine. Phone screenshots are narrow, so two sets share a row. */
 const SHEETS = {
   laptop: { tile: '3x4', geometry: '660x+4+4' },
@@ -49,9 +51,13 @@ export async function makeContactSheets(folder: string): Promise<void> {
       const views = new Set(files.filter(file => file.startsWith(prefix)).map(file => file.replace(/\.\w+\.png$/, '')))
       // "null:" leaves a cell empty.
       const cells = [...views].sort().flatMap(view => ENGINES.map(engine => `${view}.${engine}.png`).map(file => (files.includes(file) ? file : 'null:')))
-      if (cells.length === 0) continue
       const options = ['-background', '#999', '-tile', tile, '-geometry', geometry, '-quality', '85']
-      await promisify(execFile)(browserProgram('montage'), ['-label', '%t', ...cells, ...options, `sheets/${prefix}-%02d.jpg`], { cwd: folder })
+      // One call per sheet: ImageMagick holds all of its inputs in memory.
+      for (let sheet = 0; sheet * CELLS < cells.length; sheet++) {
+        const inputs = cells.slice(sheet * CELLS, (sheet + 1) * CELLS)
+        const output = `sheets/${prefix}-${String(sheet + 1).padStart(2, '0')}.jpg`
+        await promisify(execFile)(browserProgram('montage'), ['-label', '%t', ...inputs, ...options, output], { cwd: folder })
+      }
     }
   }
   console.log(`Contact sheets: ${join(folder, 'sheets')}`)
