@@ -100,6 +100,20 @@ describe.each([
     await waitForSignatures(room)
   })
 
+  it('keeps each identity when the user visits another page and returns, by address or with Back', async () => {
+    for (const tab of tabs) {
+      const { agentId } = await tab.status()
+      for (const goBack of [() => tab.open(room.url), () => tab.run(() => void setTimeout(() => history.back()))]) {
+        const { finalHeight } = await tab.status()
+        await tab.driver.goto(`${room.url}favicon.svg`)
+        await goBack()
+        const read = () => tab.status().catch(() => null)
+        const later = await waitFor(`a new final block in ${tab.engine}`, read, now => now !== null && now.finalHeight > finalHeight, CONSENSUS_MS)
+        expect(later?.agentId, tab.engine).toBe(agentId)
+      }
+    }
+  })
+
   it('shows the meme of each engine in all the others', async () => {
     const captionOf = (engine: string) => `Hello from ${engine}`
     for (const tab of tabs) {

@@ -18,6 +18,7 @@
   import StatusBar from './components/StatusBar.svelte'
   import ThemeButton from './components/ThemeButton.svelte'
   import Now from './screens/Now.svelte'
+  import MissingPart from './components/MissingPart.svelte'
   import { PIECES } from './pieces'
   import { HELP_ICON, LOADERS } from './screenTable'
 
@@ -113,9 +114,9 @@
 
 <svelte:document onkeydown={event => onShortcut(event, app)} onvisibilitychange={() => session.setVisible(!document.hidden)} />
 <svelte:window
-  onpagehide={() => void session.tab.farewell()}
+  onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.farewell())}
   onpageshow={event => {
-    if (event.persisted) void session.tab.comeBack()
+    if (event.persisted) void session.tab.resume()
   }}
 />
 
@@ -141,7 +142,7 @@
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
   <!-- One thing at a time: what the room has become is told first. -->
   {#if overlay.lacks > 0 && !left}
-    {#await PIECES.missingPart() then { default: MissingPart }}<MissingPart />{/await}
+    <MissingPart />
   {/if}
   {#if left}
     {#await PIECES.returning() then { default: Returning }}<Returning why={left} />{/await}
@@ -184,7 +185,7 @@
     <Opened onclose={() => (overlay.open = null)} />
   {:catch}
     <Dialog title={t.failed} onclose={() => (overlay.open = null)}>
-      {#await PIECES.missingPart() then { default: MissingPart }}<MissingPart />{/await}
+      <MissingPart />
     </Dialog>
   {/await}
 {/if}

@@ -6,9 +6,10 @@ import './block.css'
 import { mount } from 'svelte'
 import { workerBackend } from '../bridge/client'
 import App from './App.svelte'
+import { fetchBootstrap } from './bootstrap'
 import { quorumbleConsole, type QuorumbleConsole } from './console'
-import { PIECES } from './pieces'
 import { parseRoute } from './routes'
+import { openRtcWire } from './rtcWire'
 import { Session } from './state/session.svelte'
 import { browserStorage } from './state/remembered'
 import { Settings } from './state/settings.svelte'
@@ -26,13 +27,12 @@ function isSmallDevice(): boolean {
   return connection?.saveData === true || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
 }
 
-const joining = () => import('./joining')
 const storage = browserStorage()
 const settings = new Settings(storage, location.search, browserStorage('sessionStorage'))
 const session = new Session({
   backend: workerBackend,
-  bootstrap: async () => (await joining()).fetchBootstrap(document.baseURI),
-  rtcWire: async () => (await joining()).openRtcWire(),
+  bootstrap: () => fetchBootstrap(document.baseURI),
+  rtcWire: async () => openRtcWire(),
   page: {
     secureContext: isSecureContext,
     origin: location.origin,
@@ -66,8 +66,6 @@ function begin(): void {
     // A room link waits for its one tap; it may lead to another network than the last one.
     const asked = parseRoute(location.hash).screen === 'room'
     void (settings.wasNode && !asked ? session.tab.join() : session.simulation.open())
-    // What a tab says when nothing more can be loaded.
-    void PIECES.missingPart().catch(() => undefined)
   }
   void import('./translated').then(({ outliveTranslation }) =>
     outliveTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))

@@ -219,8 +219,6 @@ export interface NodeApi {
   prune(): Promise<Result<number>>
   /** The tab is going away (`pagehide`): signs a Leave and hands it to the network at once, where that helps those who stay. */
   leave(): Promise<void>
-  /** The page that has said goodbye is there again (`pageshow`): takes part as before. */
-  comeBack(): Promise<void>
   /** Erases this agent's database. The caller has asked the person first. */
   erase(): Promise<Result<null>>
   /**

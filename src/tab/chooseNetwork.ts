@@ -6,6 +6,7 @@ import { decodeGenesis } from '../core/genesis'
 import { networkIdOf } from '../core/signing'
 import { knownNetworks } from '../platform/browser/originDb'
 import type { Chosen } from './foundNetwork'
+import { foundNetwork } from './foundNetwork'
 import type { StorageWait } from './storageWait'
 
 export async function chooseNetwork(options: StartOptions, missing: Missing[], wait: StorageWait): Promise<Chosen> {
@@ -20,6 +21,5 @@ export async function chooseNetwork(options: StartOptions, missing: Missing[], w
     const known = networks.find(network => network.networkId === options.networkId)
     return { networkId: options.networkId, genesis: known?.genesis ?? null, founder: null }
   }
-  const { foundNetwork } = await import('./foundNetwork')
   return wait.for(foundNetwork(options, missing))
 }

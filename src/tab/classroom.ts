@@ -15,6 +15,7 @@ import { standStill } from '../node/live/standStill'
 import { peerIdOfPublicKey, publicKeyOfPeerId } from '../node/peerIds'
 import type { PeerId } from '../node/ports'
 import { systemClock } from '../platform/systemClock'
+import { hostClass } from './classOfTabs'
 import type { Keyed, OpenedNode } from './openNode'
 
 /** Links come and go while a wish holds, ms. */
@@ -126,7 +127,7 @@ const ports = new WeakMap<OpenedNode, Port>()
 export async function inClass(node: OpenedNode, ask: Exclude<ClassAsk, { say: string }>): Promise<Result<ClassAnswer>> {
   const { networkId } = node.runtime
   if ('host' in ask) {
-    await (await import('./classOfTabs')).hostClass(node, await signerOf(node))
+    await hostClass(node, await signerOf(node))
     return OK
   }
   if ('tell' in ask) return { ok: true, value: reportOf(node.runtime.status(), node.runtime.slices().chain) }

@@ -1,4 +1,4 @@
-/** The passphrase over a tab's key, with this browser's random numbers. Loaded when somebody wants one. */
+/** The passphrase over a tab's key, with this browser's random numbers. */
 import type { KeyProtection, Result } from '../bridge/api'
 import { SEAL_RANDOM_BYTES } from '../core/crypto/seal'
 import { changePassphrase, sealKey } from '../node/disk/keyLock'

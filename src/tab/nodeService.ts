@@ -30,20 +30,14 @@ import type { Gallery } from '../node/social/gallery'
 import type { OwnAgent } from '../node/turns/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
+import { inClass, inWords } from './classroom'
+import { changed } from './keyProtection'
+import { agentIn, exportEarlier, exportFrom, keepIn, keepInFreeSlot, keyFileOf, readFile, replaceKey } from './nodeFiles'
 import { openNode } from './openNode'
 import type { Keyed, OpenedNode } from './openNode'
+import { removePlots } from './openPlots'
+import { pastOf } from './past'
 import { failureOf, LockedKey, startFailureOf } from './startFailure'
-
-/** Ciphers and the file format are loaded when somebody moves a node. */
-const nodeFiles = () => import('./nodeFiles')
-const keyLock = () => import('./keyProtection')
-/**
- * What somebody may ask of a running node. It comes while whoever serves the page still has this build: a room goes on when its server has left, and an update gives all files new
- * names.
- */
-const REST = [nodeFiles, keyLock, () => import('../node/turns/agentRunner'), () => import('../node/social/socialDesk')]
-/** After the start, ms: the first links are made by then. */
-const REST_AFTER_MS = 10_000
 
 type Listener = (update: Update) => void | Promise<void>
 
@@ -81,8 +75,6 @@ export class NodeService implements NodeApi {
   #steps = 0
   /** What the key on the disk is under, since a key that is imported has to go under it, too; null: the key is in the open. */
   #passphrase: string | null = null
-  /** The page has said goodbye, and may come back. */
-  #hasLeft = false
   #socialWatched = false
 
   constructor(readonly rtcPort: Promise<MessagePort | null>) {}
@@ -105,19 +97,14 @@ export class NodeService implements NodeApi {
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.inner = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
-      setTimeout(() => void this.#fetchRest(), REST_AFTER_MS)
+      // The first call starts the recording that "Look back" shows.
+      pastOf(this.#node, 0)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.place }
     } catch (error) {
       return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
     } finally {
       this.#starting = false
     }
-  }
-
-  async #fetchRest(): Promise<void> {
-    // It listens from now on.
-    await this.past(0)
-    for (const load of REST) await load().catch(() => undefined)
   }
 
   #tell(text: string, kind: EventView['kind'] = 'sync'): void {
@@ -144,14 +131,7 @@ export class NodeService implements NodeApi {
   async leave(): Promise<void> {
     const runtime = this.#node?.runtime
     if (runtime === undefined || !goodbyeHelps(runtime.status())) return
-    this.#hasLeft = true
     await runtime.submit({ kind: 'leave' })
-  }
-
-  async comeBack(): Promise<void> {
-    if (!this.#hasLeft) return
-    this.#hasLeft = false
-    await this.#node?.runtime.submit({ kind: 'heartbeat' })
   }
 
   // --------------------------------------------------------------------------------------------------------- questions
@@ -188,7 +168,7 @@ export class NodeService implements NodeApi {
   }
 
   past(since: number): Promise<Result<RoomPast>> {
-    return this.#ask(async node => (await import('./past')).pastOf(node, since))
+    return this.#ask(async node => pastOf(node, since))
   }
 
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
@@ -217,9 +197,9 @@ export class NodeService implements NodeApi {
 
   async classroom(ask: ClassAsk): Promise<Result<ClassAnswer>> {
     const keyed = this.#keyed
-    if (!('say' in ask)) return this.#ask(async node => (await import('./classroom')).inClass(node, ask))
+    if (!('say' in ask)) return this.#ask(async node => inClass(node, ask))
     // Its words need no more than its key: who it is can be told while it starts.
-    return keyed === undefined ? NOT_STARTED : settled(async () => (await import('./classroom')).inWords(keyed, ask.say))
+    return keyed === undefined ? NOT_STARTED : settled(async () => inWords(keyed, ask.say))
   }
 
   async cut(peerIds: string[]): Promise<void> {
@@ -289,7 +269,7 @@ export class NodeService implements NodeApi {
   // ------------------------------------------------------------------------------------------------------ key and files
 
   exportKey(): Promise<Result<string>> {
-    return this.#ask(async node => ({ ok: true, value: await keyFileOf(node) }))
+    return this.#ask(async node => ({ ok: true, value: await keyFileText(node) }))
   }
 
   importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
@@ -297,7 +277,7 @@ export class NodeService implements NodeApi {
       // The key takes effect at the next start, which a store in memory does not survive.
       if (isInMemory(node)) return NOTHING_KEPT
       const { runtime, store } = node
-      return (await nodeFiles()).replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
+      return replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
     })
   }
 
@@ -311,23 +291,22 @@ export class NodeService implements NodeApi {
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
     return this.#ask(async node => {
       if (isInMemory(node)) return NOTHING_KEPT
-      const changed = await (await keyLock()).changed(node.store, current, next)
-      if (changed.ok) this.#passphrase = next
-      return changed
+      const result = await changed(node.store, current, next)
+      if (result.ok) this.#passphrase = next
+      return result
     })
   }
 
   exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>> {
-    return this.#ask(async ({ runtime, store }) => (await nodeFiles()).exportFrom(store, withKey, passphrase, () => runtime.status().stalledSince === null))
+    return this.#ask(async ({ runtime, store }) => exportFrom(store, withKey, passphrase, () => runtime.status().stalledSince === null))
   }
 
   exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
-    return settled(async () => (await nodeFiles()).exportEarlier(networkId))
+    return settled(async () => exportEarlier(networkId))
   }
 
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
     return settled(async () => {
-      const { keepInFreeSlot, readFile } = await nodeFiles()
       const contents = await readFile(file, passphrase)
       if (!contents.ok) return contents
       const node = this.#node
@@ -339,8 +318,7 @@ export class NodeService implements NodeApi {
 
   /** In the place of the node that runs: it halts. */
   async #replace(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
-    const { agentIn, keepIn } = await nodeFiles()
-    const before = await keyFileOf(node)
+    const before = await keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
     try {
@@ -369,7 +347,6 @@ export class NodeService implements NodeApi {
       await store.erase()
       await this.stop()
       // Nobody else can use them, and they are the largest part of what is kept here.
-      const { removePlots } = await import('./openPlots')
       // The agent is gone either way; plots that cannot be removed must not suggest otherwise.
       await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
@@ -377,4 +354,4 @@ export class NodeService implements NodeApi {
   }
 }
 
-const keyFileOf = async ({ store, runtime }: OpenedNode): Promise<string> => (await nodeFiles()).keyFileOf(store, runtime.networkId)
+const keyFileText = async ({ store, runtime }: OpenedNode): Promise<string> => keyFileOf(store, runtime.networkId)

@@ -8,13 +8,14 @@ import type { Checkpoint } from '../core/light/stateHeader'
 import { RULES_VERSION } from '../core/state/version'
 import { keptChain } from '../node/disk/keptChain'
 import type { KeptChain } from '../node/disk/keptChain'
-import type { LightRuntime } from '../node/light/lightRuntime'
+import { beginning } from '../node/light/beginning'
+import { LightRuntime } from '../node/light/lightRuntime'
 import { peerIdOfPublicKey } from '../node/peerIds'
 import type { Identity, NodeStore } from '../node/ports'
 import { NodeRuntime } from '../node/runtime'
 import type { PastBook } from '../node/views/pastBook'
 import { signatureJudge } from '../node/views/signatures'
-import { createBrowserNetwork, preloadLibp2p } from '../platform/browser/createBrowserNetwork'
+import { createBrowserNetwork } from '../platform/browser/createBrowserNetwork'
 import { founderIsKept, rememberNetwork } from '../platform/browser/originDb'
 import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
 import { systemClock } from '../platform/systemClock'
@@ -23,11 +24,16 @@ import { chooseNetwork } from './chooseNetwork'
 import { tabComputeThread } from './computeThread'
 import { freshIdentity, usableName } from './identity'
 import { LateNetwork } from './lateNetwork'
+import { missingPermission } from './localNetwork'
+import { takeNewestHere } from './newestHere'
+import { openPlots } from './openPlots'
+import { openScripts } from './openScripts'
 import { openKey, openStore } from './openStore'
 import { learnFrom } from './learnFrom'
 import { outdated, StartFailure } from './startFailure'
 import { StorageWait } from './storageWait'
 import { usableTransports } from './usableTransports'
+import { closedIn, whatIsMissing } from './whatIsMissing'
 
 declare const __APP_VERSION__: string
 
@@ -54,10 +60,6 @@ export interface OpenedNode {
   release(): Promise<void>
 }
 
-const lightRuntime = () => import('../node/light/lightRuntime')
-/** Sentences for those to whom something is missing. */
-const whatIsMissing = () => import('./whatIsMissing')
-
 export interface StartListener {
   tell: Tell
   /** The start is held up by storage, until the next `tell`. */
@@ -67,13 +69,8 @@ export interface StartListener {
 }
 
 export async function openNode(options: StartOptions, rtcPort: MessagePort | null, { tell, warn, onLost }: StartListener): Promise<OpenedNode> {
-  // Code that this start needs is on the way while the disk is asked.
-  if (options.role === 'light') lightRuntime().catch(() => undefined)
-  if (options.transports.relay && options.relays.length > 0) preloadLibp2p()
   if (options.rules !== null && options.rules > RULES_VERSION) throw outdated()
-  const { page, relays, transports } = options
-  const isWhole = page.secureContext && transports.webrtc && relays.length > 0
-  const missing = isWhole ? [] : (await whatIsMissing()).whatIsMissing(options)
+  const missing = whatIsMissing(options)
   if (options.name !== null) usableName(options.name)
   const usable = usableTransports(options, missing)
   const wait = new StorageWait(warn, tell)
@@ -88,8 +85,7 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
     await openKey(store, options)
     if (options.afresh) await store.forgetChain()
     // Whatever it finds, this node's own chain is still there.
-    else if (options.networkId === null && slot?.slot === 0)
-      await (await import('./newestHere')).takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
+    else if (options.networkId === null && slot?.slot === 0) await takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
     return readDisk(store, networkId, options, missing, tell)
   }
   const { kept, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {
@@ -102,23 +98,13 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   tell(`This tab is ${identity.name}. Linking to peers…`, { store, networkId })
   // Whoever sent the page is reached without a question.
   const isElsewhere = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
-  const permission = isElsewhere ? await (await import('./localNetwork')).missingPermission(options.page.origin, options.relays, navigator.permissions) : null
+  const permission = isElsewhere ? await missingPermission(options.page.origin, options.relays, navigator.permissions) : null
   if (permission !== null) {
     missing.push(permission)
     tell(`${permission.effect} ${permission.remedy}`)
   }
   const network = new LateNetwork(
-    await networkOf(
-      identity,
-      networkId,
-      { ...options, transports: usable },
-      rtcPort,
-      reason =>
-        void whatIsMissing().then(
-          ({ closedIn }) => missing.push(closedIn(reason)),
-          () => undefined
-        )
-    )
+    await networkOf(identity, networkId, { ...options, transports: usable }, rtcPort, reason => void missing.push(closedIn(reason)))
   )
   // Links come up while the chain is read; a network that cannot start says so when the node starts it.
   network.open().catch(() => undefined)
@@ -133,15 +119,15 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const heard: OpenedNode['heard'] = { book: null }
   const runtime =
     options.role === 'light'
-      ? await (await lightRuntime()).LightRuntime.open({ ...shared, checkpoint }, kept)
+      ? await LightRuntime.open({ ...shared, checkpoint }, kept)
       : await NodeRuntime.open(
           {
             ...shared,
             role: options.role,
             renewsRules: true,
             onInput: (...told) => heard.book?.hear(...told),
-            openScripts: async () => (await import('./openScripts')).openScripts(),
-            openPlots: async kept => (await import('./openPlots')).openPlots(publicKeyOf(identity.secretKey), kept)
+            openScripts: async () => openScripts(),
+            openPlots: async kept => openPlots(publicKeyOf(identity.secretKey), kept)
           },
           kept
         )
@@ -166,7 +152,6 @@ async function readDisk(store: NodeStore, networkId: string, options: StartOptio
     missing.push({ what: 'Chain', effect: text, remedy: 'Keep a tab of another member open until this one has caught up.' })
   })
   if (options.checkpoint === null) return { kept, checkpoint: undefined }
-  const { beginning } = await import('../node/light/beginning')
   const found = await beginning(store, networkId, options.checkpoint, tell)
   if (!found.ok) throw new StartFailure(found.code, found.message)
   return { kept, checkpoint: found.value }

@@ -1,6 +1,7 @@
 /** The store of a tab's node: an identity slot with its database, or memory. */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
+import { unlockStore } from '../node/disk/keyLock'
 import { agentIdText, markName } from '../node/disk/markName'
 import type { NodeStore } from '../node/ports'
 import { isDenied } from '../platform/browser/idbErrors'
@@ -8,6 +9,7 @@ import { openIdbStore } from '../platform/browser/idbStore'
 import { takeSlot } from '../platform/browser/identitySlots'
 import type { HeldSlot, SlotRequest } from '../platform/browser/identitySlots'
 import { marksInPrivateFiles, noteInPrivateFile } from '../platform/browser/privateFiles'
+import { MemoryStore } from '../platform/memoryStore'
 import { LockedKey } from './startFailure'
 
 const LOST_ON_RELOAD = 'This agent exists in memory only and is lost when you reload or close the tab or restart the node.'
@@ -54,7 +56,6 @@ export async function openStore(
     if (!isDenied(error)) throw error
   }
   missing.push(temporary ? TEMPORARY : DENIED)
-  const { MemoryStore } = await import('../platform/memoryStore')
   return { store: new MemoryStore(), slot: null }
 }
 
@@ -63,8 +64,6 @@ export async function openKey(store: NodeStore, { passphrase, forget }: StartOpt
   const sealed = await store.sealedKey()
   if (sealed === null) return
   if (forget === sealed.publicKey) return store.erase()
-  // Ciphers are loaded when somebody has a sealed key.
-  const { unlockStore } = await import('../node/disk/keyLock')
   const opened = await unlockStore(store, passphrase)
   if (!opened.ok) throw new LockedKey(opened.code, opened.detail, { publicKey: sealed.publicKey, name: sealed.name })
 }

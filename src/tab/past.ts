@@ -1,4 +1,4 @@
-/** What a tab's node has heard of its room. Loaded ten seconds after the start, and from then on it listens. */
+/** What a tab's node has heard of its room. The first call starts the recording. */
 import type { Failure, Result } from '../bridge/api'
 import type { RoomPast } from '../bridge/past'
 import { fromHex } from '../core/bytes'

@@ -13,6 +13,9 @@
   import { Seen } from '../state/seen.svelte'
   import Dial from './Dial.svelte'
   import Mark from './Mark.svelte'
+  import RingCanvas from './RingCanvas.svelte'
+  import Tear from './Tear.svelte'
+  import Votes from './Votes.svelte'
 
   /**
    * Whoever is here sits round the clock, and the next block lies on the table. `onseat`: there is a free seat, and this is what taking it does. `open`: what the nodes say to each other is
@@ -155,14 +158,12 @@
     {#if size > 0}
       <Dial {radius} {size} {share} />
       {#if torn !== null}
-        {#await import('./Tear.svelte') then { default: Tear }}<Tear {places} {radius} {size} {torn} fromLeft={isBeside} />{/await}
+        <Tear {places} {radius} {size} {torn} fromLeft={isBeside} />
       {/if}
       {#if open}
-        {#await import('./RingCanvas.svelte') then { default: RingCanvas }}
-          <RingCanvas {view} places={placeByKey} {radius} seen={seen.now} {still} ondropped={count => (dropped += count)} />
-        {/await}
+        <RingCanvas {view} places={placeByKey} {radius} seen={seen.now} {still} ondropped={count => (dropped += count)} />
       {:else}
-        {#await import('./Votes.svelte') then { default: Votes }}<Votes {view} places={placeByKey} {radius} isStill={() => isHurried() || !seen.now} />{/await}
+        <Votes {view} places={placeByKey} {radius} isStill={() => isHurried() || !seen.now} />
       {/if}
       <div class="centre">
         {#if nodes.length === 0}

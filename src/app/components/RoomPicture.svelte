@@ -7,6 +7,7 @@
   import BlockStrip from './BlockStrip.svelte'
   import Ring from './Ring.svelte'
   import WinnerCard from './WinnerCard.svelte'
+  import NodeTable from './NodeTable.svelte'
 
   /**
    * The picture of a room: words and chain on the left, the clock on the right; on a phone from top to bottom. `act`: what can be done, in reach of the thumb; beside the clock above the chain
@@ -52,7 +53,7 @@
 <details class="card" bind:open={tabled}>
   <summary>{t.now.table(nodes.length)}</summary>
   {#if tabled}
-    {#await PIECES.nodeTable() then { default: NodeTable }}<NodeTable {nodes} onpick={node => (picked = node.publicKey)} />{/await}
+    <NodeTable {nodes} onpick={node => (picked = node.publicKey)} />
   {/if}
 </details>
 

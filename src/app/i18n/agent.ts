@@ -1,4 +1,4 @@
-/** What the Agent screen says: part of the messages, but kept apart, because only a screen that is loaded later says it and the first screen has a budget. */
+/** Text for the Agent screen. */
 import type { ExampleName, PresetName } from '../../agent/config/presets'
 import type { Effect } from '../../agent/config/schema'
 import type { AttemptOutcome, AttemptStep, DryRunRow } from '../../bridge/views'

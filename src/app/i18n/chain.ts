@@ -1,4 +1,4 @@
-/** What the explorer says, chain and block: kept apart from the other messages, because only screens that are loaded later say it. */
+/** Text for the Chain and Block screens. */
 import { plural } from './en'
 
 export const chainText = {

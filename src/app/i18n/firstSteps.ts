@@ -1,4 +1,4 @@
-/** What is said of the way to one's first block and vote: part of the messages, but loaded with the list that says it, for the first screen has a budget. */
+/** Text for the list of first steps. */
 export const stepsText = {
   label: 'Your first steps',
   uninvited: (name: string) => `This room takes members by invitation. Send your public key to ${name}:`,

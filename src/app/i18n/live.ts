@@ -1,4 +1,4 @@
-/** What the live room says while this tab is a node; loaded when it is one. */
+/** Text for the Live screen while this tab is a node. */
 import { duration } from '../logic/format'
 import { listed, plural } from './en'
 

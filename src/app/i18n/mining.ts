@@ -1,4 +1,4 @@
-/** What the mining panel says: kept apart from the other messages, because only a screen that is loaded later says it. */
+/** Text for the mining panel. */
 import type { ClaimView, MiningStatus } from '../../bridge/views'
 import type { CheckName, Undelivered } from '../logic/mining'
 import { duration } from '../logic/format'

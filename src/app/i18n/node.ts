@@ -1,4 +1,4 @@
-/** What the Node screen says: kept apart from the other messages, because only a screen that is loaded later says it. */
+/** Text for the Node screen. */
 import type { LightWayView, SignatureCountView } from '../../bridge/views'
 import { byteSize, percent } from '../logic/format'
 

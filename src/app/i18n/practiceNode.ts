@@ -1,4 +1,4 @@
-/** What can be done with a node of the practice room: part of the messages, but kept apart, because only its dialog says it and the first screen has a budget. */
+/** Text for the dialog of a practice room's node. */
 export const practiceText = {
   watchFrom: 'Look through its eyes',
   watchingFrom: 'You look through its eyes.',

@@ -1,4 +1,4 @@
-/** What is said about being a light node or a full one; no part of the first screen. */
+/** Text for light and full node roles. */
 export const roleText = {
   heading: 'Light or full',
   light: 'Light node',

@@ -1,7 +1,4 @@
-/**
- * What is said about a room's rules and by its authority: part of the messages, but kept apart, because only screens and dialogs that are loaded later say it
- * and the first screen has a budget.
- */
+/** Text for a room's rules and the actions of its authority. */
 import type { RoomRules } from '../../bridge/views'
 import { duration, interval } from '../logic/format'
 import { listed, plural } from './en'

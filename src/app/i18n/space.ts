@@ -1,4 +1,4 @@
-/** What is said about an agent's plots: kept apart from the other messages, because only the Turns screen says it. */
+/** Text for an agent's plots. */
 import type { PlotView, SpaceView } from '../../bridge/space'
 import { duration, percent } from '../logic/format'
 import { listed, plural } from './en'

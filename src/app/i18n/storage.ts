@@ -1,4 +1,4 @@
-/** What is said about a node's disk, and about whole nodes as files: kept apart like a room's texts, because only the Node screen says it. */
+/** Text for a node's storage and its export files. */
 import { byteSize, clockTime } from '../logic/format'
 import { plural } from './en'
 

@@ -1,4 +1,4 @@
-/** What is said about further nodes: part of the messages, but kept apart, because only the Node screen says it and the first screen has a budget. */
+/** Text for further nodes in this tab. */
 export const testnetText = {
   note: 'Every further tab of this browser is a new agent with a key and a chain of its own. They find each other, with or without a server.',
   open: 'Open another node in a new tab',

@@ -3,11 +3,16 @@
   import { useApp } from '../context'
   import { liveNodes, simulatedNodes } from '../logic/ring'
   import { familyText } from '../logic/families'
-  import { PIECES } from '../pieces'
   import { FIRST_SIMULATION } from '../state/simulation/simState.svelte'
   import Feed from '../components/Feed.svelte'
   import JoinPanel from '../components/JoinPanel.svelte'
   import RoomPicture from '../components/RoomPicture.svelte'
+  import Letters from '../classroom/Letters.svelte'
+  import FirstSteps from '../components/FirstSteps.svelte'
+  import Deeds from '../live/Deeds.svelte'
+  import Doings from '../live/Doings.svelte'
+  import Headline from '../live/Headline.svelte'
+  import Poll from '../live/Poll.svelte'
 
   /** The room that this tab is in; before that, a practice room with a free seat. */
   const { session } = useApp()
@@ -20,9 +25,9 @@
   {#snippet words()}
     {#if session.live && view.status}
       <h1 class="live" tabindex="-1">
-        {#await PIECES.headline()}<span class="visually-hidden">{t.nav.live}</span>{:then { default: Headline }}<Headline {nodes} />{/await}
+        <Headline {nodes} />
       </h1>
-      {#await PIECES.deeds() then { default: Deeds }}<Deeds {nodes} />{/await}
+      <Deeds {nodes} />
       {#if session.tab.server && session.tab.server.networkId === null && session.tab.server.relays.length === 0}<p class="muted">{t.start.noServer}</p>{/if}
     {:else}
       <h1 tabindex="-1">{t.now.heading(session.sim.nodes.length || FIRST_SIMULATION.nodes, familyText(session.simulation.rules).question)}</h1>
@@ -30,18 +35,18 @@
     {/if}
   {/snippet}
   {#snippet act()}
-    {#if session.live}{#await PIECES.doings() then { default: Doings }}<Doings {nodes} />{/await}{:else}<JoinPanel />{/if}
+    {#if session.live}<Doings {nodes} />{:else}<JoinPanel />{/if}
   {/snippet}
 </RoomPicture>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
 {#if session.live}
-  {#await PIECES.poll() then { default: Poll }}<Poll />{/await}
-  {#await PIECES.firstSteps() then { default: FirstSteps }}<FirstSteps {view} />{/await}
+  <Poll />
+  <FirstSteps {view} />
 {:else}
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
-    {#await PIECES.letters() then { default: Letters }}<Letters />{/await}
+    <Letters />
   </div>
 {/if}
 <Feed {view} wallClock={session.live} />

@@ -10,7 +10,6 @@ import type { Settings } from './settings.svelte'
 export interface Surroundings {
   backend: Backend
   bootstrap(): Promise<Bootstrap>
-  /** Loads the broker's code when a node is started, never before. */
   rtcWire(): Promise<RtcWire | null>
   page: StartOptions['page']
   settings: Settings

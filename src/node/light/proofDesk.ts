@@ -1,5 +1,5 @@
 /**
- * Proofs with what a store and other nodes add: blocks that are no longer in memory, and the records of eras that the state has only the root of. Loaded when somebody asks for a proof.
+ * Proofs with what a store and other nodes add: blocks that are no longer in memory, and the records of eras that the state has only the root of.
  */
 import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import { decode } from '../../core/codec'

@@ -1,4 +1,4 @@
-/** A full node's proofs as files, back to the genesis. Loaded when somebody asks. */
+/** A full node's proofs as files, back to the genesis. */
 import { HeaderSync } from '../../core/light/headerSync'
 import { genesisTrust, lightNetwork } from '../../core/light/stateHeader'
 import { formatProofFile, proofFile } from '../../core/proof/file'

@@ -1,4 +1,4 @@
-/** Proofs of values of a full node's newest state that has a certificate of its own, for people and light nodes. Loaded when somebody asks. */
+/** Proofs of values of a full node's newest state that has a certificate of its own, for people and light nodes. */
 import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { prove } from '../../core/proof/prove'

@@ -1,4 +1,4 @@
-/** The block that a room link may name, for people. Loaded when somebody shares one. */
+/** The block that a room link may name, for people. */
 import type { Result, SharedCheckpoint } from '../../bridge/api'
 import { toHex } from '../../core/bytes'
 import { fail } from '../../core/result'

@@ -1,4 +1,4 @@
-/** What a full node does for those who check a block without its state. Loaded when somebody asks. */
+/** What a full node does for those who check a block without its state. */
 import { toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { MAX_WITNESS_REPLY } from '../../core/limits'

@@ -1,4 +1,4 @@
-/** Memes and alliances for people, in one place: loaded when somebody first asks, for a node on its way to its peers needs none of it. */
+/** Memes and alliances for people, in one place. */
 import type { SocialView } from '../../bridge/alliances'
 import type { NodeCore } from '../nodeCore'
 import type { NodeStore } from '../ports'

@@ -1,4 +1,4 @@
-/** A block with all that is in it, for its page and for the console: transactions as sentences, certificates, opinions. Loaded when somebody opens one. */
+/** A block with all that is in it, for its page and for the console: transactions as sentences, certificates, opinions. */
 import { toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { FAMILIES } from '../../core/families/registry'

@@ -1,4 +1,4 @@
-/** What came of running a block on its witness, as people read it. Loaded when somebody asks. */
+/** What came of running a block on its witness, as people read it. */
 import { fromHex, toHex } from '../../core/bytes'
 import type { ChainRules } from '../../core/chain/execute'
 import { encode } from '../../core/codec'

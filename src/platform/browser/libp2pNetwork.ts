@@ -17,7 +17,7 @@ export interface BrowserLibp2pInit {
 }
 
 /**
- * libp2p in this worker. Its code, 180 kB, is loaded only now: a node without relays starts without it. The facade comes first, because
+ * libp2p in this worker. The facade comes first, because
  * `@libp2p/webrtc` looks for RTCPeerConnection when it is loaded. Rejects on a relay address that cannot be read.
  */
 export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Network> {

@@ -9,7 +9,16 @@ async function countLookups(connectionManager) {
   const lookup = vi.spyOn(Resolver.prototype, 'resolveTxt').mockRejectedValue(new Error('no DNS in this test'))
   onTestFinished(() => lookup.mockRestore())
   const secretKey = new Uint8Array(32).fill(7)
-  const { libp2p } = await createNode({ secretKey, networkId: 'dns', listen: [], announce: [], transports: [webSockets()], gater: {}, connectionManager, services: {} })
+  const { libp2p } = await createNode({
+    secretKey,
+    networkId: 'dns',
+    listen: [],
+    announce: [],
+    transports: [webSockets()],
+    gater: {},
+    connectionManager,
+    services: {}
+  })
   await libp2p.start()
   await expect(libp2p.dial(multiaddr('/dnsaddr/room.invalid'))).rejects.toThrow(/./)
   await libp2p.stop()

@@ -133,8 +133,11 @@ describe('libp2p beyond the contract', () => {
       await tab.publish('tx', Uint8Array.of(2))
       await vi.waitFor(() => expect(heard).toBeGreaterThan(before), { ...eventually, interval: 1 })
     }
-    // Between them are the heartbeats of gossip and a ping.
-    expect(sent.mock.calls.length).toBeLessThan(1.5 * count)
+    // Only the dialling socket has a URL. The relay answers each message with a yamux window update.
+    const sentByTab = sent.mock.contexts.filter(socket => socket.url).length
+    expect(sentByTab).toBeGreaterThanOrEqual(count)
+    // The rest are gossip heartbeats and a ping.
+    expect(sentByTab).toBeLessThan(1.5 * count)
     sent.mockRestore()
   })
 

@@ -85,7 +85,8 @@ export class ExtraNodes {
     for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.leave()
   }
 
-  comeBack(): void {
-    for (const { phase, connection } of this.list) if (phase === 'live') void connection.api.comeBack()
+  terminateAll(): void {
+    for (const { connection } of this.list) connection.close()
+    this.list = []
   }
 }

@@ -83,6 +83,7 @@ export class ThisTab implements AskableNode {
   #requestedName: string | null = null
   /** Of several starts only the last one counts. */
   #run = 0
+  #wasSuspended = false
   readonly #questions = new Questions()
   readonly #listeners = new Set<(update: Update) => void>()
 
@@ -225,16 +226,28 @@ export class ThisTab implements AskableNode {
     await this.query(api => api.setVisible(visible))
   }
 
-  /** The tab is closing, or the browser keeps it asleep: a signed Leave, so that the others need not wait for us. */
+  /** The tab is closing: a signed Leave, so that the others need not wait for us. */
   async farewell(): Promise<void> {
     this.extras?.farewell()
     await this.api?.leave()
   }
 
-  /** The browser has kept the page, and the person is back. */
-  async comeBack(): Promise<void> {
-    this.extras?.comeBack()
-    await this.api?.comeBack()
+  /**
+   * The page enters the back/forward cache. WebKit would freeze the workers in the middle of a
+   * database transaction, which then blocks the next page that opens this agent. So they end now.
+   */
+  suspend(): void {
+    this.#wasSuspended = this.phase === 'starting' || this.live
+    if (!this.#wasSuspended) return
+    this.#run++
+    this.extras?.terminateAll()
+    this.#closeWorker()
+    this.phase = 'simulation'
+  }
+
+  /** The page returns from the back/forward cache. */
+  async resume(): Promise<void> {
+    if (this.#wasSuspended) await this.join()
   }
 
   async #start(
