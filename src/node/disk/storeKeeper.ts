@@ -272,7 +272,9 @@ export class StoreKeeper {
     for (const finding of this.store.findings().slice(this.#findings.length)) {
       const text = findingText(finding)
       this.#findings.push(text)
-      this.teller.say('warning', `${text.effect} ${text.remedy}`)
+      // A missing feature that asks nothing of the user is listed on the Node screen, not announced.
+      if (finding.code === 'no-mark') this.teller.log(text.effect)
+      else this.teller.say('warning', `${text.effect} ${text.remedy}`)
     }
   }
 

@@ -15,7 +15,7 @@ export function findingText(finding: StoreFinding): Missing {
       return {
         what: 'Second copy of promises',
         effect:
-          'There is no private file here to note the highest promise in, so a database that is restored from an old copy could not be told from a new one.',
+          'This browser offers no private file for a second record of this node’s votes. If its data were restored from an old copy, the node could vote twice.',
         remedy:
           'Do not restore old copies of this browser’s data. Browsers offer private files only on https:// or localhost, and often not in private windows.'
       }
