@@ -100,10 +100,10 @@ describe.each([
     await waitForSignatures(room)
   })
 
-  it('keeps each identity when the user visits another page and returns, by address or with Back', async () => {
+  it('keeps each identity when the user visits another page and returns, with Back or by address', async () => {
     for (const tab of tabs) {
       const { agentId } = await tab.status()
-      for (const goBack of [() => tab.open(room.url), () => tab.run(() => void setTimeout(() => history.back()))]) {
+      for (const goBack of [() => tab.run(() => void setTimeout(() => history.back())), () => tab.open(room.url)]) {
         const { finalHeight } = await tab.status()
         await tab.driver.goto(`${room.url}favicon.svg`)
         await goBack()
