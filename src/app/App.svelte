@@ -2,6 +2,7 @@
   import { onMount, tick } from 'svelte'
   import type { EventView } from '../bridge/views'
   import { PART_MISSING } from '../bridge/client'
+  import { webAssemblyProblem } from '../bridge/webAssembly'
   import { t } from './i18n'
   import { provideApp, type App, type Overlay } from './context'
   import { tabMark } from './tabMark'
@@ -17,6 +18,7 @@
   import StatusBar from './components/StatusBar.svelte'
   import ThemeButton from './components/ThemeButton.svelte'
   import Now from './screens/Now.svelte'
+  import MissingPart from './components/MissingPart.svelte'
   import { PIECES } from './pieces'
   import { HELP_ICON, LOADERS } from './screenTable'
 
@@ -42,6 +44,7 @@
   const route = $derived(app.router.route)
   /** Changes only when another screen is wanted, so that going from block to block keeps the screen. */
   const screen = $derived(route.screen as keyof typeof LOADERS)
+  const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let moved = false
   /** The first own block that wins is news; after that the feed tells of them. */
@@ -112,9 +115,9 @@
 
 <svelte:document onkeydown={event => onShortcut(event, app)} onvisibilitychange={() => session.setVisible(!document.hidden)} />
 <svelte:window
-  onpagehide={() => void session.tab.farewell()}
+  onpagehide={event => (event.persisted ? session.tab.suspend() : void session.tab.farewell())}
   onpageshow={event => {
-    if (event.persisted) void session.tab.comeBack()
+    if (event.persisted) void session.tab.resume()
   }}
 />
 
@@ -135,12 +138,12 @@
     </button>
     <ThemeButton />
   </header>
-  <StatusBar />
+  {#if wasmProblem === null}<StatusBar />{/if}
 </div>
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
   <!-- One thing at a time: what the room has become is told first. -->
   {#if overlay.lacks > 0 && !left}
-    {#await PIECES.missingPart() then { default: MissingPart }}<MissingPart />{/await}
+    <MissingPart />
   {/if}
   {#if left}
     {#await PIECES.returning() then { default: Returning }}<Returning why={left} />{/await}
@@ -152,7 +155,9 @@
     {#await import('./components/GuideBar.svelte') then { default: GuideBar }}<GuideBar />{/await}
   {/if}
   <Siblings />
-  {#if route.screen === 'now'}
+  {#if wasmProblem !== null && route.screen !== 'learn'}
+    {#await import('./screens/NoWebAssembly.svelte') then { default: NoWebAssembly }}<NoWebAssembly problem={wasmProblem} />{/await}
+  {:else if route.screen === 'now'}
     <Now />
   {:else if route.screen === 'unknown'}
     <h1 tabindex="-1">{t.notFound.heading}</h1>
@@ -181,7 +186,7 @@
     <Opened onclose={() => (overlay.open = null)} />
   {:catch}
     <Dialog title={t.failed} onclose={() => (overlay.open = null)}>
-      {#await PIECES.missingPart() then { default: MissingPart }}<MissingPart />{/await}
+      <MissingPart />
     </Dialog>
   {/await}
 {/if}

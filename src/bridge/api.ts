@@ -56,6 +56,8 @@ export interface StartOptions {
   afresh: boolean
   /** The identity slot that this tab had, as `Started` named it: it stays the same agent. Left out or null: the first free one. */
   place?: string | null
+  /** Runs as a new agent in memory and leaves this browser's storage untouched. */
+  temporary?: boolean
   /** Transports to use; all by default. Tests and the Node screen switch them. */
   transports: { tab: boolean; webrtc: boolean; relay: boolean }
   iceServers: { urls: string[] }[]
@@ -63,6 +65,8 @@ export interface StartOptions {
   page: {
     secureContext: boolean
     origin: string
+    /** Whether the browser has WebRTC; assumed if omitted. */
+    hasWebRtc?: boolean
     /** Namespaces of libp2p's debug log to print to the console. */
     debug?: string | null
   }
@@ -215,8 +219,6 @@ export interface NodeApi {
   prune(): Promise<Result<number>>
   /** The tab is going away (`pagehide`): signs a Leave and hands it to the network at once, where that helps those who stay. */
   leave(): Promise<void>
-  /** The page that has said goodbye is there again (`pageshow`): takes part as before. */
-  comeBack(): Promise<void>
   /** Erases this agent's database. The caller has asked the person first. */
   erase(): Promise<Result<null>>
   /**

@@ -30,20 +30,14 @@ import type { Gallery } from '../node/social/gallery'
 import type { OwnAgent } from '../node/turns/ownAgent'
 import { forgetOriginGenesis } from '../platform/browser/originDb'
 import { enableLibp2pLogging } from '../platform/libp2p/logging'
+import { inClass, inWords } from './classroom'
+import { changed } from './keyProtection'
+import { agentIn, exportEarlier, exportFrom, keepIn, keepInFreeSlot, keyFileOf, readFile, replaceKey } from './nodeFiles'
 import { openNode } from './openNode'
 import type { Keyed, OpenedNode } from './openNode'
-import { failureOf, LockedKey } from './startFailure'
-
-/** Ciphers and the file format are loaded when somebody moves a node. */
-const nodeFiles = () => import('./nodeFiles')
-const keyLock = () => import('./keyProtection')
-/**
- * What somebody may ask of a running node. It comes while whoever serves the page still has this build: a room goes on when its server has left, and an update gives all files new
- * names.
- */
-const REST = [nodeFiles, keyLock, () => import('../node/turns/agentRunner'), () => import('../node/social/socialDesk')]
-/** After the start, ms: the first links are made by then. */
-const REST_AFTER_MS = 10_000
+import { removePlots } from './openPlots'
+import { pastOf } from './past'
+import { failureOf, LockedKey, startFailureOf } from './startFailure'
 
 type Listener = (update: Update) => void | Promise<void>
 
@@ -51,7 +45,7 @@ const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This ta
 const NOTHING_KEPT: Failure = {
   ok: false,
   code: 'denied',
-  message: 'This browser keeps nothing for this site. Allow site data and reload.'
+  message: 'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
 const LIGHT: Failure = { ok: false, code: 'light', message: 'A light node makes no blocks, so it runs no agent. Become a full node on the Node screen first.' }
 
@@ -61,7 +55,7 @@ const LIGHT_SPACE: Failure = {
   message: 'A light node makes no blocks, so its space has no use. Become a full node on the Node screen first.'
 }
 
-const isInMemory = async ({ store }: OpenedNode): Promise<boolean> => (await store.usage()).kind === 'memory'
+const isInMemory = ({ place }: OpenedNode): boolean => place === null
 
 /** What `work` gives, and what it throws as a failure. */
 async function settled<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
@@ -81,8 +75,6 @@ export class NodeService implements NodeApi {
   #steps = 0
   /** What the key on the disk is under, since a key that is imported has to go under it, too; null: the key is in the open. */
   #passphrase: string | null = null
-  /** The page has said goodbye, and may come back. */
-  #hasLeft = false
   #socialWatched = false
 
   constructor(readonly rtcPort: Promise<MessagePort | null>) {}
@@ -101,34 +93,29 @@ export class NodeService implements NodeApi {
         this.#keyed = keyed
         this.#tell(sentence)
       }
-      this.#node = await openNode(options, await this.rtcPort, tell, () => this.#lost())
+      this.#node = await openNode(options, await this.rtcPort, { tell, warn: sentence => this.#tell(sentence, 'warning'), onLost: () => this.#lost() })
       this.#passphrase = (await this.#node.store.sealedKey()) === null ? null : options.passphrase
       for (const entry of this.#listeners.values()) entry.inner = this.#node.runtime.subscribe(entry.listener)
       if (this.#socialWatched) await this.#node.runtime.watchSocial(true)
-      setTimeout(() => void this.#fetchRest(), REST_AFTER_MS)
+      // The first call starts the recording that "Look back" shows.
+      pastOf(this.#node, 0)
       return { ok: true, value: this.#node.runtime.status(), place: this.#node.place }
     } catch (error) {
-      return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : failureOf(error)
+      return error instanceof LockedKey ? { ...failureOf(error), agent: error.agent } : startFailureOf(error)
     } finally {
       this.#starting = false
     }
   }
 
-  async #fetchRest(): Promise<void> {
-    // It listens from now on.
-    await this.past(0)
-    for (const load of REST) await load().catch(() => undefined)
-  }
-
-  #tell(text: string): void {
-    const event: EventView = { seq: --this.#steps, at: Date.now(), kind: 'sync', text, height: null, hash: null, agents: [] }
+  #tell(text: string, kind: EventView['kind'] = 'sync'): void {
+    const event: EventView = { seq: --this.#steps, at: Date.now(), kind, text, height: null, hash: null, agents: [] }
     for (const { listener } of this.#listeners.values()) void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
   }
 
   /** The page hears of it as of anything that ends this worker: it shows why, and a button to begin anew. */
   #lost(): void {
     void this.stop()
-    reportError(new Error('Another tab has taken over this identity while this one slept. Start again to go on as a further agent.'))
+    reportError(new Error('This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'))
   }
 
   async stop(): Promise<void> {
@@ -144,14 +131,7 @@ export class NodeService implements NodeApi {
   async leave(): Promise<void> {
     const runtime = this.#node?.runtime
     if (runtime === undefined || !goodbyeHelps(runtime.status())) return
-    this.#hasLeft = true
     await runtime.submit({ kind: 'leave' })
-  }
-
-  async comeBack(): Promise<void> {
-    if (!this.#hasLeft) return
-    this.#hasLeft = false
-    await this.#node?.runtime.submit({ kind: 'heartbeat' })
   }
 
   // --------------------------------------------------------------------------------------------------------- questions
@@ -188,7 +168,7 @@ export class NodeService implements NodeApi {
   }
 
   past(since: number): Promise<Result<RoomPast>> {
-    return this.#ask(async node => (await import('./past')).pastOf(node, since))
+    return this.#ask(async node => pastOf(node, since))
   }
 
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
@@ -217,9 +197,9 @@ export class NodeService implements NodeApi {
 
   async classroom(ask: ClassAsk): Promise<Result<ClassAnswer>> {
     const keyed = this.#keyed
-    if (!('say' in ask)) return this.#ask(async node => (await import('./classroom')).inClass(node, ask))
+    if (!('say' in ask)) return this.#ask(async node => inClass(node, ask))
     // Its words need no more than its key: who it is can be told while it starts.
-    return keyed === undefined ? NOT_STARTED : settled(async () => (await import('./classroom')).inWords(keyed, ask.say))
+    return keyed === undefined ? NOT_STARTED : settled(async () => inWords(keyed, ask.say))
   }
 
   async cut(peerIds: string[]): Promise<void> {
@@ -289,44 +269,48 @@ export class NodeService implements NodeApi {
   // ------------------------------------------------------------------------------------------------------ key and files
 
   exportKey(): Promise<Result<string>> {
-    return this.#ask(async node => ({ ok: true, value: await keyFileOf(node) }))
+    return this.#ask(async node => ({ ok: true, value: await keyFileText(node) }))
   }
 
   importKey(text: string): Promise<Result<{ agentId: string; replaced: string | null }>> {
-    return this.#ask(async ({ runtime, store }) => (await nodeFiles()).replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase))
+    return this.#ask(async node => {
+      // The key takes effect at the next start, which a store in memory does not survive.
+      if (isInMemory(node)) return NOTHING_KEPT
+      const { runtime, store } = node
+      return replaceKey(store, text, runtime.networkId, runtime.status().height, this.#passphrase)
+    })
   }
 
   keyProtection(): Promise<Result<KeyProtection>> {
     return this.#ask(async node => {
-      if (await isInMemory(node)) return { ok: true, value: 'memory' }
+      if (isInMemory(node)) return { ok: true, value: 'memory' }
       return { ok: true, value: (await node.store.sealedKey()) === null ? 'open' : 'passphrase' }
     })
   }
 
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
     return this.#ask(async node => {
-      if (await isInMemory(node)) return NOTHING_KEPT
-      const changed = await (await keyLock()).changed(node.store, current, next)
-      if (changed.ok) this.#passphrase = next
-      return changed
+      if (isInMemory(node)) return NOTHING_KEPT
+      const result = await changed(node.store, current, next)
+      if (result.ok) this.#passphrase = next
+      return result
     })
   }
 
   exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>> {
-    return this.#ask(async ({ runtime, store }) => (await nodeFiles()).exportFrom(store, withKey, passphrase, () => runtime.status().stalledSince === null))
+    return this.#ask(async ({ runtime, store }) => exportFrom(store, withKey, passphrase, () => runtime.status().stalledSince === null))
   }
 
   exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
-    return settled(async () => (await nodeFiles()).exportEarlier(networkId))
+    return settled(async () => exportEarlier(networkId))
   }
 
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
     return settled(async () => {
-      const { keepInFreeSlot, readFile } = await nodeFiles()
       const contents = await readFile(file, passphrase)
       if (!contents.ok) return contents
       const node = this.#node
-      if (node !== null && (await isInMemory(node))) return NOTHING_KEPT
+      if (node !== null && isInMemory(node)) return NOTHING_KEPT
       if (node === null || node.runtime.networkId !== contents.value.networkId) return keepInFreeSlot(contents.value)
       return this.#replace(node, contents.value)
     })
@@ -334,8 +318,7 @@ export class NodeService implements NodeApi {
 
   /** In the place of the node that runs: it halts. */
   async #replace(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
-    const { agentIn, keepIn } = await nodeFiles()
-    const before = await keyFileOf(node)
+    const before = await keyFileText(node)
     const { agentId } = node.runtime
     await node.runtime.halt()
     try {
@@ -364,10 +347,11 @@ export class NodeService implements NodeApi {
       await store.erase()
       await this.stop()
       // Nobody else can use them, and they are the largest part of what is kept here.
-      await (await import('./openPlots')).removePlots(fromHex(publicKey)!)
+      // The agent is gone either way; plots that cannot be removed must not suggest otherwise.
+      await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
     })
   }
 }
 
-const keyFileOf = async ({ store, runtime }: OpenedNode): Promise<string> => (await nodeFiles()).keyFileOf(store, runtime.networkId)
+const keyFileText = async ({ store, runtime }: OpenedNode): Promise<string> => keyFileOf(store, runtime.networkId)

@@ -6,9 +6,11 @@
   import { classOrder } from '../memes/classOrder.svelte'
   import { eraseAgent } from '../state/node/replace'
   import { markAt } from '../marks/marks'
+  import { keepScreenOn } from '../wakeLock'
   import Mark from '../components/Mark.svelte'
   import { Deeds } from './deeds.svelte'
-  import { KNOWN, PupilLine } from './pupilLine.svelte'
+  import { namedIn, rememberNamedIn } from './namedIn'
+  import { PupilLine } from './pupilLine.svelte'
   import Result from './Result.svelte'
   import { headline, lostText, pauseDetail } from './reading'
 
@@ -35,6 +37,8 @@
     classOrder.hidden = board?.hidden ?? []
     classOrder.studioLocked = board?.studioLocked ?? false
   })
+  const isInClass = $derived(me !== null)
+  $effect(() => (isInClass ? keepScreenOn() : undefined))
   let editing = $state(false)
   let name = $state('')
 
@@ -42,7 +46,7 @@
     if (board) deeds.see(board)
   })
   /** Everybody is asked once, however they came. */
-  let known = $state(sessionStorage.getItem(KNOWN))
+  let known = $state(namedIn())
   const isNew = $derived(me !== null && (editing || known !== board?.networkId))
 
   async function keep(event: SubmitEvent) {
@@ -50,7 +54,7 @@
     await line.say({ name })
     if (line.refusal !== '') return
     known = board!.networkId
-    sessionStorage.setItem(KNOWN, known)
+    rememberNamedIn(known)
     editing = false
     name = ''
   }
