@@ -185,7 +185,7 @@ describe('one seed, one history', () => {
       ] as const
       for (const [family, seed] of SEEDS) {
         const settings = { family, seed, nodes: 4, byzantine: 1, faults: true, virtualSeconds: 120, blockIntervalMs: 2000 }
-        const said = ['--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
+        const said = ['--mix', 'fixed', '--family', family, '--nodes', '4', '--byzantine', '1', '--seeds', '1', '--seed-start', String(seed), '--minutes', '2']
         const [inTab, { stdout }] = await Promise.all([
           page.evaluate(each => window.quorumble!.simulate(each), settings),
           run(process.execPath, [simulator, ...said, ...(family === 'spacetime' ? ['--plots'] : []), '--real-vrf', '--verbose'])

@@ -1,6 +1,6 @@
 /**
- * Runs that release 9675733 recorded produce the same results today. Unlike stored data, these
- * depend on the node's exact behaviour: a new message, timer or effect can change them.
+ * Runs that release 9675733 recorded still replay. That release had other recovery rules and
+ * timers, so a replay compares what does not depend on them and says what it left out.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,8 +8,8 @@ import { expect, it } from 'vitest'
 import { createNodeFast } from '../src/platform/crypto/nodeFast'
 import { openSandbox } from '../src/platform/sandbox/quickjs'
 import { linesOfLink } from '../src/sim/lab/linkRun'
+import { LogComparison } from '../src/sim/logComparison'
 import { MODEL_VRF } from '../src/sim/modelVrf'
-import { decodeRun } from '../src/sim/runFile'
 import { Simulation } from '../src/sim/simulation'
 import { readOptions } from './options'
 import { relive } from './relive'
@@ -23,16 +23,25 @@ it('--relive replays every step of the recording', async () => {
   writeFileSync(file, sampleText('recording/vision-life.jsonl.gz'))
   const summary = await relive(readOptions(['--data', join(folder, 'data')], {}), file)
   expect(summary).toMatch(/^380 steps .*#71, 36f875b86ec5d30a8b6a8d818ff49851e903290d1351069187de527b1cb7c5af/)
+  expect(summary).toContain('Wake-up times were not compared')
 })
 
-it('the exported simulator run holds every invariant and writes the same log', () => {
-  const [header, ...recorded] = linesOf('sim/run.jsonl.gz')
-  const { scenario, plan } = decodeRun(header)
-  const log = []
-  new Simulation(scenario, { fastVerify: createNodeFast(), vrf: MODEL_VRF }, { log: line => log.push(JSON.stringify(line)) }, plan).run()
-  const firstDifference = recorded.findIndex((line, i) => line !== log[i])
-  expect(log[firstDifference], `line ${firstDifference + 2}`).toBe(recorded[firstDifference])
-  expect(log).toHaveLength(recorded.length)
+it('--relive still finds an effect that was changed in the recording', async () => {
+  const folder = unpack('server/vision.tar.gz')
+  const file = join(folder, 'recording.jsonl')
+  const steps = linesOf('recording/vision-life.jsonl.gz').map(line => JSON.parse(line))
+  const changed = steps.findIndex(step => step.effects?.length > 2)
+  steps[changed].effects[0] = '0'.repeat(16)
+  writeFileSync(file, steps.map(step => `${JSON.stringify(step)}\n`).join(''))
+  await expect(relive(readOptions(['--data', join(folder, 'data')], {}), file)).rejects.toThrow(`Step ${changed} of 380`)
+})
+
+it('the exported simulator run replays its faults and holds every invariant', () => {
+  const log = new LogComparison(linesOf('sim/run.jsonl.gz').values())
+  const { scenario, plan } = log.run
+  const { minFinalHeight } = new Simulation(scenario, { fastVerify: createNodeFast(), vrf: MODEL_VRF }, { log: line => log.compare(line) }, plan).run()
+  expect(minFinalHeight).toBeGreaterThan(10)
+  expect(log.finish()).toEqual({ isAccepted: true, lines: [expect.stringContaining('earlier recovery rules')] })
 })
 
 const links = linesOf('links/lab-links.tsv')

@@ -13,6 +13,9 @@ import type { ServerOptions } from './options'
 import { openStore } from './server'
 import { freshServerIdentity, unlockServerKey } from './serverKey'
 
+const LEGACY_WAKE_UPS = 'Wake-up times were not compared, because the recording was made under earlier recovery rules with other timers.'
+const LEGACY_RECOVERY = 'The recording was made under earlier recovery rules: if it includes a stall or a goodbye, replay it with the release that wrote it.'
+
 /** @returns what came of it, in a sentence @throws StartError for a file that is no recording of this server, or that comes out otherwise */
 export async function relive(options: ServerOptions, file: string): Promise<string> {
   const store = await openStore(options)
@@ -21,13 +24,13 @@ export async function relive(options: ServerOptions, file: string): Promise<stri
     const { secretKey } = await store.identity(freshServerIdentity)
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
     // What a server that was killed has not finished of its last line is no line of the file.
-    const { core, steps, difference } = play(file, () => playBack(linesInFile(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
+    const { core, steps, isLegacy, difference } = play(file, () => playBack(linesInFile(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
     if (difference !== null)
       throw new StartError(
-        `Step ${difference.step} of ${steps} comes out otherwise than recorded: the code has changed since, the file was altered, or the key is another one.`
+        `Step ${difference.step} of ${steps} comes out otherwise than recorded: the code has changed since, the file was altered, or the key is another one.${isLegacy ? ` ${LEGACY_RECOVERY}` : ''}`
       )
     const { height, hash } = core.tree.final
-    return `${steps} steps lived again, and every one came out the same. Final block #${height}, ${hash}.`
+    return `${steps} steps lived again, and every one came out the same. Final block #${height}, ${hash}.${isLegacy ? ` ${LEGACY_WAKE_UPS}` : ''}`
   } finally {
     await store.close()
   }

@@ -14,8 +14,9 @@ import { parseArgs } from 'node:util'
 import { build } from 'vite'
 import { FAMILIES } from '../src/core/families/registry'
 import { RULES_VERSION, STATE_VERSION } from '../src/core/state/version'
+import { LIAR_KINDS } from '../src/sim/scenario'
 import type { LiarKind } from '../src/sim/scenario'
-import { countFailures, figuresOf, nameOf, newProgress, note, renew, reopen, samplesOf, seedsDone, slicesLeft, sumUp, textOf } from './lib/longPlan'
+import { countFailures, figuresOf, nameOf, newProgress, nextOfEach, note, renew, reopen, samplesOf, seedsDone, slicesLeft, sumUp, textOf } from './lib/longPlan'
 import type { Campaign, LongRun, Sample, SeedResult, Slice } from './lib/longPlan'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -27,9 +28,10 @@ const FIRST_SEED = 20_000
 const REPORT_MS = 30_000
 /** Liars of `--attack` that need a stage of their own. */
 const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly LiarKind[]
-/** People who come and go, with and without a liar: an hour of each; a liar alone shows what it can do in some sixty blocks. */
-const ROOM_MINUTES = { visitors: 60, attack: 2 } as const
-const ROOM_SEEDS = { visitors: 50, attack: 125 } as const
+/** Virtual minutes of each seed. A liar alone shows what it can do in some sixty blocks. */
+const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
+/** Seeds of the whole room mix, of each kind of liar, and of each habit: 25 hours each of `passing` and `groups`. */
+const ROOM_SEEDS = { mix: 2000, liar: 100, visitors: 75, otherVisitors: 15 } as const
 /** What takes longer is no sample for every run of the tests. */
 const SAMPLE_MINUTES = 10
 /** Each process has one core, and little of what a simulation makes lives long: it is collected seldom. */
@@ -39,6 +41,7 @@ const { values } = parseArgs({
   options: {
     jobs: { type: 'string', default: String(availableParallelism()) },
     'max-minutes': { type: 'string' },
+    each: { type: 'string' },
     new: { type: 'boolean', default: false },
     again: { type: 'boolean', default: false },
     family: { type: 'string' },
@@ -61,16 +64,17 @@ function stop(sentence: string): never {
   process.exit(2)
 }
 
-function whole(name: 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', least: number): number {
+function whole(name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', least: number): number {
   const value = Number(values[name])
   return Number.isInteger(value) && value >= least ? value : stop(`--${name} must be a whole number of at least ${least}, got "${values[name]}".`)
 }
 
 if (values.help) {
   console.log(
-    'npm run sim:long -- [--rooms] [--jobs N] [--max-minutes N] [--status] [--verify] [--again] [--new [--family NAME] [--nodes 4|7] [--seeds 2000] [--seeds-7 500] [--seeds-mode 0]]\n' +
+    'npm run sim:long -- [--rooms] [--jobs N] [--max-minutes N] [--each N] [--status] [--verify] [--again] [--new [--family NAME] [--nodes 4|7] [--seeds 2000] [--seeds-7 500] [--seeds-mode 0]]\n' +
       '  goes on with the record in vectors/longRun.json, and writes docs/FIGURES.md after it\n' +
-      '  --rooms    people who come and go, and liars that think, with the record in vectors/roomRun.json\n' +
+      '  --rooms    the room mix, visitors and every kind of liar, with the record in vectors/roomRun.json\n' +
+      '  --each     runs at most so many more seeds of each campaign\n' +
       '  --status   only prints how far it is\n' +
       '  --verify   runs one recorded seed of each campaign, other ones every day, and compares its history\n' +
       '  --again    runs the slices of failed seeds once more, after a mend that leaves the histories as they are\n' +
@@ -104,36 +108,23 @@ async function bundle(): Promise<void> {
   writeFileSync(BUNDLE, code)
 }
 
-/** An hour of visitors and of a class, and each thinking liar among four, 500 times, a quarter of them in each family. */
+/** Rooms with an authority: the room mix, visitors, and each kind of liar. */
 function roomCampaigns(): Campaign[] {
-  const rules = RULES_VERSION
-  const people = ['passing', 'class'].flatMap(visitors =>
-    [0, 1].map((byzantine): Campaign => ({
-      rules,
-      family: 'midnight',
-      mode: null,
-      nodes: 4,
-      byzantine,
-      seeds: ROOM_SEEDS.visitors,
-      minutes: ROOM_MINUTES.visitors,
-      visitors
-    }))
-  )
-  const liars = THINKING.flatMap(attack =>
-    FAMILIES.map(({ name }): Campaign => ({
-      rules,
-      family: name,
-      mode: null,
-      nodes: 4,
-      byzantine: 1,
-      seeds: ROOM_SEEDS.attack,
-      minutes: ROOM_MINUTES.attack,
-      attack,
-      // An authority takes the silent for gone after some seconds, which is no promise beside one key in two places (PROTOCOL, R14).
-      ...(attack === 'clone' ? { leaks: true } : {})
-    }))
-  )
-  return [...people, ...liars]
+  const families = FAMILIES.map(({ name }) => name)
+  const base = { rules: RULES_VERSION, mode: null, nodes: 4, byzantine: 1 }
+  const mix = { ...base, mix: 'room', nodes: null, minutes: ROOM_MINUTES.mix } as const
+  const people = { ...base, family: 'midnight', minutes: ROOM_MINUTES.visitors }
+  const mixedLiars = LIAR_KINDS.filter(kind => kind === 'clone' || !THINKING.some(thinking => thinking === kind))
+  return [
+    ...families.flatMap(family => [0, 1].map(byzantine => ({ ...mix, family, byzantine, seeds: ROOM_SEEDS.mix / families.length / 2 }))),
+    ...['passing', 'groups'].map(visitors => ({ ...people, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
+    ...mixedLiars.map((liars, i) => ({ ...mix, family: families[i % families.length]!, liars, seeds: ROOM_SEEDS.liar })),
+    ...THINKING.flatMap(attack =>
+      families.map(family => ({ ...base, family, attack, minutes: ROOM_MINUTES.attack, seeds: ROOM_SEEDS.liar / families.length }))
+    ),
+    { ...people, visitors: 'passing', seeds: ROOM_SEEDS.otherVisitors },
+    ...[0, 1].map(byzantine => ({ ...people, visitors: 'class', byzantine, seeds: ROOM_SEEDS.otherVisitors }))
+  ]
 }
 
 /** Mode 0 of each family with four nodes and with seven; its other modes with four. */
@@ -186,8 +177,21 @@ function table(run: LongRun): string[] {
 }
 
 const optionsOf = (campaign: Campaign, recordMinutes: number, firstSeed: number, seeds: number): string[] => {
-  const { rules = STATE_VERSION, family, mode, nodes, byzantine, attack, visitors, leaks = false, minutes = recordMinutes } = campaign
-  const options = { rules, family, mode, nodes: visitors === undefined ? nodes : null, byzantine, attack, visitors, minutes, seeds, 'seed-start': firstSeed }
+  const { rules = STATE_VERSION, family, mode, nodes, byzantine, attack, visitors, liars, mix = 'fixed', leaks = false, minutes = recordMinutes } = campaign
+  const options = {
+    mix,
+    rules,
+    family,
+    mode,
+    nodes: visitors === undefined ? nodes : null,
+    byzantine,
+    liars,
+    attack,
+    visitors,
+    minutes,
+    seeds,
+    'seed-start': firstSeed
+  }
   return [...Object.entries(options).flatMap(([name, value]) => (value == null ? [] : [`--${name}`, String(value)])), ...(leaks ? ['--leaks'] : [])]
 }
 
@@ -288,7 +292,7 @@ async function main(): Promise<void> {
   if (values.again) run.plan.forEach(reopen)
   run.commit = commitOf()
   const { seeds: doneBefore } = sumUp(run)
-  const slices = slicesLeft(run.plan)
+  const slices = values.each === undefined ? slicesLeft(run.plan) : nextOfEach(slicesLeft(run.plan), whole('each', 0)).filter(({ seeds }) => seeds > 0)
   const began = performance.now()
   console.log(`${slices.length} slices left, ${RECORD}`)
   const timer = setInterval(() => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { countFailures, figuresOf, newProgress, note, renew, reopen, samplesOf, seedsDone, SLICE_SEEDS, slicesLeft, sumUp } from './longPlan'
+import { countFailures, figuresOf, newProgress, nextOfEach, note, renew, reopen, samplesOf, seedsDone, SLICE_SEEDS, slicesLeft, sumUp } from './longPlan'
 import type { Campaign, LongRun, Progress, SeedResult } from './longPlan'
 
 const campaign = (family: string, seeds: number): Campaign => ({ family, mode: null, nodes: 4, byzantine: 1, seeds })
@@ -72,6 +72,20 @@ describe('the plan of a long run', () => {
     const page = figuresOf({ minutes: 10, commit: 'abc', processMs: 0, earlier: null, plan })
     expect(page).toContain('| liar: `gate` | chaos, vision | 3 of 200 | 2 min | 1 | 0 | 1 | 14.0 s | 5.0 % |')
     expect(page).toContain('Together 3 seeds, 0.1 virtual hours')
+  })
+
+  it('counts the time that the room mix really ran, and the runs that left the bound', () => {
+    const mix = newProgress({ ...campaign('chaos', 100), mix: 'room', nodes: null, minutes: 4 }, 0)
+    note(mix, 0, { ...ended(0), virtualMs: 3_540_000, isOutOfBound: false })
+    note(mix, 0, { ...ended(1), virtualMs: 60_000, isOutOfBound: true })
+    const plan = [mix, newProgress({ ...campaign('chaos', 100), attack: 'gate' }, 0)]
+    expect(figuresOf({ minutes: 10, commit: 'abc', processMs: 0, earlier: null, plan })).toContain(
+      '| invited, any standard liar | 2 of 100 | 1 h | 1 | 0 | 0 |'
+    )
+    expect(nextOfEach(slicesLeft(plan), 3).map(({ firstSeed, seeds }) => [firstSeed, seeds])).toEqual([
+      [2, 3],
+      [0, 3]
+    ])
   })
 
   it('tells violations from stalls', () => {

@@ -19,7 +19,12 @@ export interface Campaign {
   family: string
   /** Null: the family's first mode. */
   mode: string | null
-  nodes: number
+  /** Null: the seed decides. */
+  nodes: number | null
+  /** The fault mix; left out: fixed. */
+  mix?: 'room'
+  /** The only kind of liar; left out: the standard kinds. */
+  liars?: string
   byzantine: number
   seeds: number
   /** Virtual minutes of each seed; left out: those of the record. */
@@ -47,6 +52,10 @@ export interface RoomSums {
 export interface SeedResult extends Partial<Omit<RoomSums, 'dead'>> {
   /** When the room died; null: it lives. */
   diedAtMs?: number | null
+  virtualMs?: number
+  isOutOfBound?: boolean
+  newRooms?: number
+  longestWaitMs?: number
   seed: number
   finalHeight: number
   messages: number
@@ -63,6 +72,10 @@ export interface SliceRecord {
   digest: string
   /** Its part of the campaign's sums. */
   rooms?: RoomSums
+  /** Of the room mix: the virtual time that was run, and the runs that ended because they left the Byzantine bound. */
+  mix?: { virtualMs: number; outOfBound: number }
+  /** Of visitors: how often the server replaced the room, and the longest wait of a newcomer. */
+  visits?: { newRooms: number; longestWaitMs: number }
 }
 
 export interface Progress {
@@ -129,6 +142,12 @@ export function slicesLeft(plan: readonly Progress[]): Slice[] {
     .map(({ campaign, slice, firstSeed, seeds }) => ({ campaign, slice, firstSeed, seeds }))
 }
 
+/** The next seeds of each campaign, at most so many: a short run that reaches every campaign. */
+export function nextOfEach(slices: readonly Slice[], seeds: number): Slice[] {
+  const firsts = slices.filter((slice, i) => slices.findIndex(({ campaign }) => campaign === slice.campaign) === i)
+  return firsts.map(slice => ({ ...slice, seeds: Math.min(seeds, slice.seeds) }))
+}
+
 /** Takes in how the next seed of a slice has ended. */
 export function note(progress: Progress, slice: number, result: SeedResult): void {
   const record = progress.slices[slice]!
@@ -137,6 +156,16 @@ export function note(progress: Progress, slice: number, result: SeedResult): voi
   record.done++
   const { seed, finalHeight, messages, logHash, failed, peopledMs = 0, quietMs = 0, longestMs = 0, diedAtMs = null } = result
   if (failed !== null) progress.failures.push({ seed, finalHeight, messages, logHash, failed })
+  if (progress.campaign.mix === 'room') {
+    const mix = (record.mix ??= { virtualMs: 0, outOfBound: 0 })
+    mix.virtualMs += result.virtualMs ?? 0
+    if (result.isOutOfBound === true) mix.outOfBound++
+  }
+  if (progress.campaign.visitors !== undefined) {
+    const visits = (record.visits ??= { newRooms: 0, longestWaitMs: 0 })
+    visits.newRooms += result.newRooms ?? 0
+    visits.longestWaitMs = Math.max(visits.longestWaitMs, result.longestWaitMs ?? 0)
+  }
   if (progress.rooms === undefined) return
   for (const rooms of [progress.rooms, (record.rooms ??= noSums())]) {
     rooms.peopledMs += peopledMs
@@ -170,11 +199,17 @@ export function countFailures({ failures }: Progress): { violations: number; sta
   return { violations: failures.length - stalls, stalls }
 }
 
-export function nameOf({ family, mode, nodes, byzantine, attack, visitors }: Campaign): string {
-  return [`${family}${mode === null ? '' : `:${mode}`}`, visitors ?? `n=${nodes}`, `f=${byzantine}`, ...(attack === undefined ? [] : [attack])].join(' ')
+export function nameOf({ family, mode, nodes, byzantine, attack, visitors, liars }: Campaign): string {
+  return [`${family}${mode === null ? '' : `:${mode}`}`, visitors ?? `n=${nodes ?? '4-7'}`, `f=${byzantine}`, ...[attack ?? liars ?? []].flat()].join(' ')
 }
 
 const hoursOf = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
+
+/** Runs of the room mix differ in length. */
+function minutesRun(progress: Progress, minutes: number): number {
+  if (progress.campaign.mix !== 'room') return seedsDone(progress) * (progress.campaign.minutes ?? minutes)
+  return progress.slices.reduce((sum, { mix }) => sum + (mix?.virtualMs ?? 0), 0) / 60_000
+}
 
 /** All campaigns together. */
 export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
@@ -183,7 +218,7 @@ export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
   for (const progress of plan) {
     const { violations, stalls } = countFailures(progress)
     sum.seeds += seedsDone(progress)
-    virtualMinutes += seedsDone(progress) * (progress.campaign.minutes ?? minutes)
+    virtualMinutes += minutesRun(progress, minutes)
     sum.violations += violations
     sum.stalls += stalls
   }
@@ -230,7 +265,7 @@ export function textOf(run: LongRun): string {
 export function figuresOf(run: LongRun): string {
   const all = sumUp(run)
   return [
-    ...(run.plan.some(({ rooms }) => rooms !== undefined) ? roomRows(run) : faultRows(run)),
+    ...(run.plan.some(({ rooms }) => rooms !== undefined) ? [...mixRows(run), ...roomRows(run)] : faultRows(run)),
     '',
     `Together ${all.seeds.toLocaleString('en')} seeds, ${all.virtualHours.toLocaleString('en')} virtual hours in ${(run.processMs / 3_600_000).toFixed(1)} hours of their processes, pauses included.`,
     ...(run.earlier === null
@@ -262,10 +297,27 @@ function faultRows({ plan, minutes }: LongRun): string[] {
   return ['| family | nodes | liars | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(rowOf)]
 }
 
+/** One row for open rooms, one for invited rooms and one for each single kind of liar. */
+function mixRows({ plan, minutes }: LongRun): string[] {
+  const kindOf = ({ campaign: { byzantine, liars } }: Progress): string =>
+    byzantine === 0 ? 'open' : `invited, ${liars === undefined ? 'any standard liar' : `\`${liars}\``}`
+  const campaigns = plan.filter(({ campaign }) => campaign.mix === 'room')
+  const rows = [...new Set(campaigns.map(kindOf))].map(kind => {
+    const sum = (value: (progress: Progress) => number): number => campaigns.reduce((all, each) => all + (kindOf(each) === kind ? value(each) : 0), 0)
+    const planned = sum(({ campaign }) => campaign.seeds)
+    const virtualMinutes = sum(progress => minutesRun(progress, minutes))
+    const outOfBound = sum(({ slices }) => slices.reduce((all, { mix }) => all + (mix?.outOfBound ?? 0), 0))
+    const failures = [sum(progress => countFailures(progress).violations), sum(progress => countFailures(progress).stalls)]
+    return [kind, share(sum(seedsDone), planned), `${hoursOf(1, virtualMinutes)} h`, outOfBound, ...failures]
+  })
+  const header = ['| room mix | seeds | virtual time | ended at the bound | violations | stalls |', '|---|---|---|---|---|---|']
+  return rows.length === 0 ? [] : [...header, ...rows.map(rowOf), '']
+}
+
 /** One row for each kind of room, its families together. */
 function roomRows({ plan, minutes }: LongRun): string[] {
   const kinds = new Map<string, Progress[]>()
-  for (const progress of plan) {
+  for (const progress of plan.filter(({ rooms }) => rooms !== undefined)) {
     const { attack, visitors, byzantine } = progress.campaign
     const kind = visitors === undefined ? `liar: \`${attack}\`` : `people: \`${visitors}\`${byzantine === 0 ? '' : ', a liar'}`
     kinds.set(kind, [...(kinds.get(kind) ?? []), progress])
@@ -278,6 +330,7 @@ function roomRows({ plan, minutes }: LongRun): string[] {
         1,
         sum(({ rooms }) => rooms!.peopledMs)
       )
+    const visits = parts.flatMap(({ slices }) => slices.flatMap(slice => slice.visits ?? []))
     return [
       kind,
       [...new Set(parts.map(({ campaign }) => campaign.family))].join(', '),
@@ -290,12 +343,14 @@ function roomRows({ plan, minutes }: LongRun): string[] {
       sum(progress => countFailures(progress).violations),
       sum(progress => countFailures(progress).stalls),
       `${(Math.max(...parts.map(({ rooms }) => rooms!.longestMs)) / 1000).toFixed(1)} s`,
-      `${(100 * quiet).toFixed(1)} %`
+      `${(100 * quiet).toFixed(1)} %`,
+      visits.length === 0 ? '' : visits.reduce((all, { newRooms }) => all + newRooms, 0),
+      visits.length === 0 ? '' : `${Math.max(...visits.map(({ longestWaitMs }) => longestWaitMs)) / 1000} s`
     ]
   })
   return [
-    '| room | families | seeds | each | dead | violations | bounds broken | longest pause | time without a final block |',
-    '|---|---|---|---|---|---|---|---|---|',
+    '| room | families | seeds | each | dead | violations | bounds broken | longest pause | time without a final block | new rooms | longest wait of a newcomer |',
+    '|---|---|---|---|---|---|---|---|---|---|---|',
     ...rows.map(rowOf)
   ]
 }

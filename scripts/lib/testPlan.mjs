@@ -17,11 +17,11 @@ const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
 const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'midnight --mode leader', 'vision --mode adaptive']
 
 /**
- * Ten virtual minutes per seed, with one Byzantine node.
+ * The fixed validator set: ten virtual minutes per seed, with one Byzantine node.
  * @param {string} name @param {string} options @param {number} seeds
  * @returns {Simulation}
  */
-const slice = (name, options, seeds) => ({ name, script: 'sim', options: `${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
+const slice = (name, options, seeds) => ({ name, script: 'sim', options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
 
 /** @param {number} seeds */
 const eachFamily = seeds => FAMILIES.map(family => slice(family, `--family ${family} --nodes 4`, seeds))
@@ -31,6 +31,7 @@ const ALL_SIMULATIONS = [
   // These two replay recorded seeds, so they fail after any change in the behaviour of the node.
   { name: 'record', script: 'sim:long', options: '--verify' },
   { name: 'record of rooms', script: 'sim:long', options: '--rooms --verify' },
+  { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 1' },
   ...eachFamily(4),
   ...FAMILIES.map(family => slice(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
   // Seven nodes leave room for an honest node to lose its disk.

@@ -22,10 +22,13 @@ import { attackRun, stageOf } from './liars/attacks'
 import { liveThrough } from './liveThrough'
 import type { RoomReport } from './liveThrough'
 import { linesOfLink } from './lab/linkRun'
+import { LogComparison } from './logComparison'
 import { MODEL_VRF } from './modelVrf'
 import { MUTANTS } from './mutants'
+import { RECOVERY_MUTANTS } from './recoveryMutants'
+import { roomMixRun } from './roomMix'
 import { lineOfRoom, linesOfRooms } from './roomReport'
-import { decodeRun, encodeRun } from './runFile'
+import { encodeRun } from './runFile'
 import type { Run } from './runFile'
 import { BREAKS, LEAKS, LIAR_KINDS, STANDARD } from './scenario'
 import type { LiarKind, Scenario } from './scenario'
@@ -44,14 +47,13 @@ const SHRINK_SECONDS = 300
 const RUNS_FOLDER = '.cache/sim'
 /** Heights after which a long run of a society tells how far it is. */
 const PROGRESS_HEIGHTS = 200
-/** Differing lines of two logs that are printed: after the first the others follow from it. */
-const SHOWN_DIFFERENCES = 3
 
 const { values } = parseArgs({
   options: {
     family: { type: 'string' },
     mode: { type: 'string' },
-    nodes: { type: 'string', default: '4' },
+    mix: { type: 'string' },
+    nodes: { type: 'string' },
     byzantine: { type: 'string' },
     seeds: { type: 'string', default: '20' },
     'seed-start': { type: 'string' },
@@ -99,6 +101,9 @@ function usage(): never {
   console.log(
     [
       'npm run sim -- [--family NAME,NAME] [--mode NAME] [--nodes 4] [--byzantine 1] [--seeds 20] [--seed-start 1] [--minutes 10] [--interval 2] [--mutant NAME] [--liars KIND,KIND] [--max-seconds N]',
+      '  --mix room      the default: a real room with an authority, under long partitions, reloads, restarts and restores. With liars it is invited, without',
+      '                  them open; unless given, the seed picks 4 to 7 nodes and 0 or 1 liars',
+      '  --mix fixed     a fixed validator set under short faults of every kind; implied by older --rules, --plots, --by-space, --breaks, --leaks and most mutants',
       '  --shrink        make each failing run smaller and keep it as a file',
       '  --export FILE   write the event log of a single run (JSON lines)',
       '  --replay FILE   run a kept run again; a whole event log is compared line by line',
@@ -119,7 +124,7 @@ function usage(): never {
       '  --json          one JSON object per seed and nothing else, for scripts/longRun.ts',
       '  --verbose       one line per seed, and the faults and the nodes of a failing one',
       `families: ${FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')}`,
-      `mutants: ${MUTANTS.map(({ name }) => name).join(', ')}`,
+      `mutants: ${[...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name).join(', ')}`,
       `liars: ${LIAR_KINDS.join(', ')}`,
       'rules as written (families; stored seed):',
       ...AS_WRITTEN.map(entry => `  ${entry.id} (${stagesOf(entry).join(', ')}; ${entry.storedSeed})`)
@@ -187,15 +192,8 @@ function exportLog(run: Run, path: string): Attempt {
   return result
 }
 
-/** Runs what a file holds. @returns 0 when it holds, and its log is the same where there is one */
+/** Runs what a file holds. @returns 0 when every invariant holds and the log, if comparable, is the same */
 function replay(path: string): number {
-  const lines = linesInFile(path)
-  /** The next one that is not empty, also when the file ends without a line feed; '' when there is none. */
-  const nextLine = (): string => {
-    let next = lines.next()
-    while (next.done !== true && next.value === '') next = lines.next()
-    return next.value
-  }
   const read = <T>(work: () => T): T => {
     try {
       return work()
@@ -203,27 +201,14 @@ function replay(path: string): number {
       return stop(`${path}: ${error instanceof Error ? error.message : String(error)}`)
     }
   }
-  const run = read(() => decodeRun(nextLine()))
-  let wanted = read(nextLine)
-  const isLog = wanted !== ''
-  let count = 0
-  let differing = 0
-  const result = attempt(run, {
-    log(line: LogLine) {
-      const text = JSON.stringify(line)
-      const inFile = wanted
-      count++
-      if (isLog) wanted = read(nextLine)
-      if (!isLog || inFile === text || ++differing > SHOWN_DIFFERENCES) return
-      console.log(`line ${count + 1} differs\n  file: ${inFile || '(ends here)'}\n  now:  ${text}`)
-    }
-  })
-  say(run, result)
-  for (; wanted !== ''; wanted = read(nextLine)) differing++
-  if (isLog) console.log(differing === 0 ? `the log is the same, ${count} lines` : `${differing} lines of the log differ`)
+  const log = read(() => new LogComparison(linesInFile(path)))
+  const result = attempt(log.run, { log: line => read(() => log.compare(line)) })
+  say(log.run, result)
+  const { lines, isAccepted } = read(() => log.finish())
+  for (const line of lines) console.log(line)
   const [failed] = result.failures
   console.log(failed === undefined ? `${path}: every invariant holds` : `${path}: ${failed.message}`)
-  return failed === undefined && differing === 0 ? 0 : 1
+  return failed === undefined && isAccepted ? 0 : 1
 }
 
 function shrinkTo(run: Run, path: string): void {
@@ -313,7 +298,7 @@ const families = (values.family ?? (lie === null ? 'midnight' : stageOf(lie))).s
   if (mode < 0) stop(`${family.name} has no mode "${values.mode}"; known: ${family.modes.join(', ')}.`)
   return { name: family.name, mode }
 })
-const nodes = integer('nodes', 1)
+const nodes = values.nodes === undefined ? 4 : integer('nodes', 1)
 /** Who comes and goes; null: everybody is there from the start. */
 const habits =
   values.visitors === undefined
@@ -329,7 +314,10 @@ const minutes = integer('minutes', 2)
 const interval = values.interval === undefined ? null : integer('interval', 1)
 const rules = values.rules === undefined ? RULES_VERSION : Number(values.rules)
 if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) stop(`--rules must be ${STATE_VERSION} … ${RULES_VERSION}.`)
-const mutant = values.mutant === undefined ? null : (MUTANTS.find(({ name }) => name === values.mutant) ?? stop(`There is no mutant "${values.mutant}".`))
+const mutant =
+  values.mutant === undefined
+    ? null
+    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? stop(`There is no mutant "${values.mutant}".`))
 const liars = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(lieNamed)
 /** The room's own life is told, and goes on after a pause that is too long: one wants to know whether it lives. */
 const isRoom = habits !== null || lie !== null
@@ -340,6 +328,11 @@ if (
   stop(
     '--visitors goes with --family, --mode, --byzantine, --liars, --minutes and the seeds; --attack with the same without --liars, and with --nodes and --leaks.'
   )
+const needsFixedMix =
+  rules !== RULES_VERSION || values.plots || values['by-space'] || values.breaks || values.leaks || (mutant !== null && MUTANTS.includes(mutant))
+const mix = values.mix ?? (needsFixedMix ? 'fixed' : 'room')
+if (mix !== 'room' && mix !== 'fixed') stop(`--mix must be room or fixed, got "${mix}".`)
+if (mix === 'room' && needsFixedMix) stop('Older --rules, --plots, --by-space, --breaks, --leaks and mutants of other rules than recovery need --mix fixed.')
 const maxMs = values['max-seconds'] === undefined ? Infinity : Number(values['max-seconds']) * 1000
 if (values.export !== undefined && seeds * families.length > 1) stop('--export writes the log of one run: add --seeds 1.')
 
@@ -348,12 +341,18 @@ let stalls = 0
 let heights = 0
 let messages = 0
 let ran = 0
+let virtualMsRun = 0
+let outOfBound = 0
 const rooms: RoomReport[] = []
 
 function runOf(family: string, mode: number, seed: number): Run {
   const virtualMs = minutes * 60_000
   if (lie !== null) return attackRun({ lie, seed, family, mode, nodes, byzantine, virtualMs, rules, leaks: values.leaks })
   if (habits !== null) return visitedRoom({ seed, family, mode, byzantine, liars, virtualMs, rules, habits })
+  if (mix === 'room') {
+    const size = { nodes: values.nodes === undefined ? null : nodes, byzantine: (values.byzantine ?? values.liars) === undefined ? null : byzantine }
+    return roomMixRun({ seed, family, mode, ...size, liars, virtualMs, mutant, blockIntervalMs: (interval ?? 2) * 1000 })
+  }
   const scenario: Scenario = {
     ...STANDARD,
     family,
@@ -388,8 +387,14 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
   const run = runOf(family, mode, seed)
   const result = values.export !== undefined ? exportLog(run, values.export) : isRoom ? livedThrough(run) : attempt(run)
   const { finalHeight, messages: sent, logHash } = result.simulation.result()
+  const virtualMs = rooms.at(-1)?.virtualMs ?? result.simulation.now - SIM_EPOCH_MS
+  const { isOutOfBound, checkpoints } = result.simulation
+  virtualMsRun += virtualMs
+  if (isOutOfBound) outOfBound++
   if (values.json) {
-    console.log(JSON.stringify({ seed, finalHeight, messages: sent, logHash, failed: result.failures[0] ?? null, ...rooms.at(-1) }))
+    console.log(
+      JSON.stringify({ seed, finalHeight, messages: sent, logHash, virtualMs, isOutOfBound, checkpoints, failed: result.failures[0] ?? null, ...rooms.at(-1) })
+    )
     continue
   }
   say(run, result)
@@ -399,7 +404,8 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
   if (result.failures.every(({ invariant }) => invariant.startsWith('L'))) stalls++
   else violations++
   const again = [
-    `${habits === null ? `--nodes ${nodes}` : `--visitors ${habits.join(',')}`} --byzantine ${byzantine} --minutes ${minutes} --seeds 1 --seed-start ${seed}`,
+    ...(['mix', 'visitors', 'nodes', 'byzantine'] as const).flatMap(name => (values[name] === undefined ? [] : [`--${name} ${values[name]}`])),
+    `--minutes ${minutes} --seeds 1 --seed-start ${seed}`,
     ...(values.mode === undefined ? [] : [`--mode ${values.mode}`]),
     ...(lie === null ? [] : [`--attack ${lie}`]),
     ...(values.liars === undefined ? [] : [`--liars ${values.liars}`]),
@@ -411,15 +417,18 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
     ...(mutant === null ? [] : [`--mutant ${mutant.name}`])
   ].join(' ')
   console.log(`  replay: npm run sim -- --family ${family} ${again} --verbose`)
-  if (values.shrink) shrinkTo(run, `${RUNS_FOLDER}/${family}-n${nodes}-f${byzantine}${mutant === null ? '' : `-${mutant.name}`}-${seed}.json`)
+  if (values.shrink)
+    shrinkTo(run, `${RUNS_FOLDER}/${family}-n${run.scenario.nodes}-f${run.scenario.byzantine}${mutant === null ? '' : `-${mutant.name}`}-${seed}.json`)
 }
 
 if (values.json) process.exit(0)
 if (isRoom) for (const line of linesOfRooms(rooms)) console.log(line)
 const seconds = elapsedMs() / 1000
-const virtualHours = (ran * minutes) / 60
+const virtualHours = virtualMsRun / 3_600_000
+const bySeed = (name: 'nodes' | 'byzantine'): boolean => mix === 'room' && !isRoom && values[name] === undefined
+if (outOfBound > 0) console.log(`${outOfBound} runs ended early because the liars came to hold a third of a validator set`)
 console.log(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 console.log(
-  `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${nodes}` : habits.join(',')} f=${byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
+  `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${bySeed('nodes') ? '4-7' : nodes}` : habits.join(',')} f=${bySeed('byzantine') && values.liars === undefined ? '0-1' : byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`
 )
 process.exitCode = violations + stalls > 0 ? 1 : 0

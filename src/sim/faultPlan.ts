@@ -20,8 +20,8 @@ interface Span {
 export type Fault =
   | ({ kind: 'loss' | 'duplicate'; milli: number } & Span)
   | ({ kind: 'delay' | 'reorder'; milli: number; ms: number } & Span)
-  /** `both`: who reaches both sides; nobody when left out. */
-  | ({ kind: 'partition'; left: readonly number[]; oneWay: boolean; both?: readonly number[] } & Span)
+  /** `both`: who reaches both sides; nobody when left out. `closesLinks`: the nodes know that the links across it are gone. */
+  | ({ kind: 'partition'; left: readonly number[]; oneWay: boolean; both?: readonly number[]; closesLinks?: boolean } & Span)
   /** Null: from or to everybody. */
   | ({ kind: 'clog'; from: number | null; to: number | null } & Span)
   | ({ kind: 'crash'; node: number; writes: Writes } & Span)
@@ -33,8 +33,10 @@ export type Fault =
   | ({ kind: 'slow'; node: number; ms: number } & Span)
   /** These are off together and come back together. */
   | ({ kind: 'break'; nodes: readonly number[]; writes: Writes } & Span)
-  /** The first node's person anchors the room anew, where the node says that there is no quorum. */
-  | { kind: 'anchor'; at: number }
+  /** The first node's person anchors the room anew, where the node says that there is no quorum; with `ifPaused`, only once it reports a pause. */
+  | { kind: 'anchor'; at: number; ifPaused?: boolean }
+  /** The authority crashes `afterMs` after its first call or checkpoint in the span and is off for `downMs`. With `restores` it returns on a backup. */
+  | ({ kind: 'interrupt'; on: 'call' | 'checkpoint'; afterMs: number; downMs: number; writes: Writes; restores: boolean } & Span)
   /** Where people come and go (`visitors`), a node other than the first is there only while its page is open. */
   | ({ kind: 'visit'; node: number; writes: Writes } & Span)
   /** Its person says goodbye; the page closes when the visit ends. */
@@ -61,8 +63,8 @@ export const FAULT_KINDS = [
   'anchor',
   'liar'
 ] as const satisfies readonly FaultKind[]
-/** Those of visitors/visits.ts and of the lab, which no seed plans. */
-const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow'] as const satisfies readonly FaultKind[]
+/** Those of visitors/visits.ts, roomMix.ts and the lab, which `planFaults` does not plan. */
+const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'interrupt'] as const satisfies readonly FaultKind[]
 
 /** Nothing goes wrong in the first second: nodes greet each other. */
 const FIRST_FAULT_MS = 1000
@@ -78,6 +80,8 @@ const MAX_FREEZE_MS = 15_000
 const MAX_CLOCK_MS = 60_000
 /** Longest break of those who leave together: ninety blocks, so that the room anchors or leaks meanwhile and its peers have states to fetch. */
 const MAX_BREAK_MS = 180_000
+/** When the operator of a restored authority checks for a pause, counted from the last fault. */
+const OPERATOR_LOOKS_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
 /** Largest error of a clock's rate, parts in 1000. */
 const MAX_RATE_MILLI = 100
 /** Lies that leave the liar in its validator set, and its vote as good as an honest one. */
@@ -93,7 +97,7 @@ export function planFaults(scenario: Scenario): Fault[] {
   const random = new Random(scenario.seed, streams.plan)
   const { nodes } = scenario
   const healAt = Math.floor(Math.min(scenario.healAtMs, scenario.virtualMs))
-  const faults: Fault[] = liars(scenario, random)
+  const faults: Fault[] = planLiars(scenario, random)
   if (healAt < 2 * FIRST_FAULT_MS) return faults
 
   const always = { at: 0, until: healAt }
@@ -141,7 +145,17 @@ export function planFaults(scenario: Scenario): Fault[] {
     ...span
   }))
   faults.push(...breaks(scenario, healAt))
-  return faults
+  return [...faults, ...operatorAfterRestore(faults, healAt)]
+}
+
+/**
+ * An authority on an old or empty database may not vote below its watermark or recover by itself,
+ * so the room can pause with every node online. Its operator then forces a restart. No other run
+ * has an operator: there, a pause that outlasts the faults is a liveness failure.
+ */
+export function operatorAfterRestore(faults: FaultPlan, healAt: number): Fault[] {
+  const isRestored = faults.some(fault => (fault.kind === 'wipe' && fault.node === 0) || (fault.kind === 'interrupt' && fault.restores))
+  return isRestored ? OPERATOR_LOOKS_MS.map(ms => ({ kind: 'anchor', at: healAt + ms, ifPaused: true })) : []
 }
 
 /**
@@ -161,7 +175,7 @@ function breaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number
 }
 
 /** The last `byzantine` of the nodes. */
-function liars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
+export function planLiars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
   const times = new Random(seed, streams.lieTimes)
   return Array.from({ length: byzantine }, (_, i) => {
     const at = times.chance(lateLiarMilli) ? times.below(virtualMs) : 0
@@ -226,6 +240,13 @@ function wrong(value: unknown, nodes: number): string | null {
       return isNode(fault.node) && typeof fault.backup === 'boolean' ? null : 'a wipe hits a node, with a backup or without'
     case 'break':
       return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes) ? null : 'a break names those who leave'
+    case 'interrupt':
+      return (fault.on === 'call' || fault.on === 'checkpoint') &&
+        isWhole(fault.afterMs) &&
+        isWhole(fault.downMs) &&
+        WRITES.some(writes => writes === fault.writes)
+        ? null
+        : 'an interrupt needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
     case 'slow':
       return isNode(fault.node) && isWhole(fault.ms) ? null : 'a slow node has a time in ms'
     case 'freeze':

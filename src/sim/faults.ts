@@ -3,6 +3,8 @@ import type { Fault, FaultPlan, Writes } from './faultPlan'
 import { fairWeather } from './network'
 import type { SimNetwork, Weather } from './network'
 
+export type Interrupt = Extract<Fault, { kind: 'interrupt' }>
+
 /** What a fault may do to a simulation. Nodes go by their number, times are virtual. */
 export interface FaultTarget {
   readonly network: SimNetwork
@@ -16,7 +18,9 @@ export interface FaultTarget {
   /** Null: the clock is set right. */
   drift(node: number, rateMilli: number | null): void
   /** The room's authority anchors it anew, if its node knows of no quorum. */
-  anchor(): void
+  anchor(ifPaused: boolean): void
+  /** Closes the links between these nodes and the others. @returns a function that reopens them */
+  closeLinks(left: readonly number[]): () => void
   /** From now on it lies. */
   corrupt(node: number): void
   /** Its person says goodbye. */
@@ -57,9 +61,16 @@ export class Faults {
         return this.#setWeather()
       case 'partition': {
         const cut = target.network.split(fault.left, fault.oneWay, fault.both)
-        this.#undo.set(index, () => target.network.heal(cut))
+        const reopen = fault.closesLinks === true ? target.closeLinks(fault.left) : null
+        this.#undo.set(index, () => {
+          target.network.heal(cut)
+          reopen?.()
+        })
         return
       }
+      case 'interrupt':
+        // It waits for `takeInterrupt`.
+        return
       case 'clog':
         return target.network.clog(fault.from, fault.to, target.timeOf(fault.until))
       case 'crash':
@@ -71,7 +82,7 @@ export class Faults {
         return
       }
       case 'anchor':
-        return target.anchor()
+        return target.anchor(fault.ifPaused === true)
       case 'wipe':
         // Whoever is off already comes back when that other fault ends, with an empty disk.
         if (target.switchOff(fault.node, 'kept')) this.#undo.set(index, () => target.switchOn(fault.node))
@@ -97,6 +108,15 @@ export class Faults {
       case 'sleep':
         return this.#sleep(index, fault.node, target.timeOf(fault.until))
     }
+  }
+
+  /** The authority has sent a call or made a checkpoint. @returns the fault that waited for it, once */
+  takeInterrupt(on: Interrupt['on']): Interrupt | null {
+    for (const index of this.#active) {
+      const fault = this.plan[index]!
+      if (fault.kind === 'interrupt' && fault.on === on && this.#active.delete(index)) return fault
+    }
+    return null
   }
 
   #part({ node, until, writes }: Extract<Fault, { kind: 'visit' }>): void {

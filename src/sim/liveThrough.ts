@@ -1,21 +1,31 @@
 /** Runs a room to its end, or until it is dead, and tells how it lived. What breaks a bound of its life (L5–L8) is noted and the run goes on; any other violation ends it. */
+import { shouldStartNewRoom } from '../node/recovery/newRoomPolicy'
 import type { RoomFigures } from './roomWatch'
 import type { Run } from './runFile'
 import type { Failed } from './shrink'
+import { pauseOf } from './simNode'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
-import type { SimPlatform } from './simulation'
+import type { SimObserver, SimPlatform } from './simulation'
 import { Violation } from './violation'
 import type { Invariant } from './violation'
+import { NewcomerWatch } from './visitors/newcomerWatch'
+import { nextRoom } from './visitors/visitedRoom'
 
 /** A room without a final block for so long is dead, ms. */
 const DEAD_AFTER_MS = 300_000
-/** How often it is looked at whether it is, virtual ms. */
-const STEP_MS = 10_000
+/** How often the room is checked for death, pauses and newcomers, virtual ms. */
+const STEP_MS = 1000
 const BOUNDS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
 
 export interface RoomReport extends RoomFigures {
   seed: number
+  /** The final heights of all its rooms, added up. */
   finalHeight: number
+  virtualMs: number
+  /** How often the server replaced a paused room. */
+  newRooms: number
+  /** The longest time from a visitor's arrival to its registration in a final block, or to its departure without one. */
+  longestWaitMs: number
   /** When it died, virtual ms since the start; null: it lives. */
   diedAtMs: number | null
   /** How often the authority has anchored it. */
@@ -26,36 +36,54 @@ export interface RoomReport extends RoomFigures {
   failures: readonly Failed[]
 }
 
-export function liveThrough({ scenario, plan }: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
+/** With visitors, the server replaces a paused room as an unattended one does. @returns the last room */
+export function liveThrough(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
   const failures: Failed[] = []
-  const told = { anchors: 0, alarms: 0 }
+  const counts = { anchors: 0, alarms: 0, newRooms: 0, finalHeight: 0, peopledMs: 0, quietMs: 0, longestMs: 0 }
+  const newcomers = new NewcomerWatch()
+  /** When the current room was opened, ms since the start of the first. */
+  let openedAt = 0
+  const elapsed = (): number => openedAt + simulation.now - SIM_EPOCH_MS
   const note = ({ invariant, message }: Violation): void => {
-    if (!failures.some(failed => failed.invariant === invariant)) failures.push({ invariant, message, at: simulation.now - SIM_EPOCH_MS })
+    if (!failures.some(failed => failed.invariant === invariant)) failures.push({ invariant, message, at: elapsed() })
   }
-  const simulation: Simulation = new Simulation(
-    scenario,
-    platform,
-    {
-      violation(violation) {
-        if (!BOUNDS.includes(violation.invariant)) throw violation
-        note(violation)
-      },
-      event(node, { kind }) {
-        if (kind === 'anchored' && node === 0) told.anchors++
-        if (kind === 'anchor-refused') told.alarms++
-      }
+  const observer: SimObserver = {
+    violation(violation) {
+      if (!BOUNDS.includes(violation.invariant)) throw violation
+      note(violation)
     },
-    plan
-  )
+    event(node, { kind }) {
+      if (kind === 'anchored' && node === 0) counts.anchors++
+      if (kind === 'anchor-refused') counts.alarms++
+    }
+  }
+  let simulation = new Simulation(run.scenario, platform, observer, run.plan)
+  const addFigures = (): void => {
+    const { peopledMs, quietMs, longestMs } = simulation.room.figures
+    counts.finalHeight += simulation.result().finalHeight
+    counts.peopledMs += peopledMs
+    counts.quietMs += quietMs
+    counts.longestMs = Math.max(counts.longestMs, longestMs)
+  }
   const isDead = (): boolean => simulation.room.pauseMs >= DEAD_AFTER_MS
   try {
-    for (let at = 0; at < scenario.virtualMs && !isDead(); at += STEP_MS) simulation.runUntil(SIM_EPOCH_MS + Math.min(at + STEP_MS, scenario.virtualMs))
+    while (elapsed() < run.scenario.virtualMs && !isDead()) {
+      simulation.runUntil(simulation.now + Math.min(STEP_MS, run.scenario.virtualMs - elapsed()))
+      if (!run.scenario.visitors) continue
+      newcomers.look(simulation, elapsed())
+      const server = simulation.nodes[0]!
+      if (!shouldStartNewRoom(pauseOf(server, simulation.now), server.clock.at(simulation.now))) continue
+      addFigures()
+      openedAt = elapsed()
+      const next = nextRoom(run, openedAt, ++counts.newRooms)
+      simulation = new Simulation(next.scenario, platform, observer, next.plan)
+    }
     if (!isDead()) simulation.judge()
   } catch (error) {
     if (!(error instanceof Violation)) throw error
     note(error)
   }
-  const { finalHeight } = simulation.result()
-  const diedAtMs = isDead() ? simulation.now - SIM_EPOCH_MS - simulation.room.pauseMs : null
-  return { simulation, report: { seed: scenario.seed, finalHeight, diedAtMs, ...told, failures, ...simulation.room.figures } }
+  addFigures()
+  const diedAtMs = isDead() ? elapsed() - simulation.room.pauseMs : null
+  return { simulation, report: { seed: run.scenario.seed, virtualMs: elapsed(), diedAtMs, failures, longestWaitMs: newcomers.longestWaitMs, ...counts } }
 }

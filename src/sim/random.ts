@@ -17,6 +17,7 @@ export const streams = {
   breaks: 10,
   sides: 11,
   named: 12,
+  roomMix: 13,
   visits: 100
 } as const
 

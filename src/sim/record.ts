@@ -24,6 +24,7 @@ import type { NodeOptions } from '../node/nodeCore'
 import type { Stored } from '../node/ports'
 import type { Opening } from '../node/disk/openCore'
 import { composed } from '../node/wishes/payloads'
+import { RECOVERY_REVISION } from './recoveryRevision'
 
 /** Of the format of recordings. */
 const VERSION = 2
@@ -44,6 +45,7 @@ export function createRecorder(write: (line: string) => void, node = 0): (input:
         JSON.stringify({
           quorumble: 'recording',
           version: VERSION,
+          recoveryRevision: RECOVERY_REVISION,
           n: node,
           t: now,
           name: input.name,
@@ -113,6 +115,8 @@ export interface Playback {
   /** The node as it stands at the end. */
   core: NodeCore
   steps: number
+  /** The recording predates the current recovery rules, so its wake-up times were not compared. */
+  isLegacy: boolean
   /** The first step that came out otherwise, counted from 1, with the number of the effect from 0; null: all came out the same. */
   difference: { step: number; effect: number } | null
 }
@@ -126,7 +130,8 @@ export function playBack(lines: Iterable<string>, { node = 0, verifier, ...optio
     if (line === '') continue
     const step = readStep(line, number)
     if ((step.n ?? 0) !== node) continue
-    if (step.quorumble !== undefined) playback = { core: open(step, options), steps: 0, difference: null }
+    if (step.quorumble !== undefined)
+      playback = { core: open(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
     else if (playback === null) throw new Error('The recording does not begin with an opening.')
     else play(playback, step, verifier)
   }
@@ -165,14 +170,22 @@ function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'ver
 function play(playback: Playback, step: Record<string, unknown>, verifier: SyncVerifier): void {
   const { core } = playback
   playback.steps++
-  const effects = core.handle(inputOf(core, fromPlain(step.input) as Input, verifier), Number(step.t)).map(hashOf)
-  const expected = step.effects as string[]
+  const effects = core.handle(inputOf(core, fromPlain(step.input) as Input, verifier), Number(step.t))
   if (playback.difference !== null) return
-  for (let i = 0; i < Math.max(effects.length, expected.length); i++) {
-    if (effects[i] === expected[i]) continue
+  const hashes = effects.filter(({ type }) => !playback.isLegacy || type !== 'wake').map(hashOf)
+  const expected = playback.isLegacy ? withoutWakeUp(step.effects as string[], hashes) : (step.effects as string[])
+  for (let i = 0; i < Math.max(hashes.length, expected.length); i++) {
+    if (hashes[i] === expected[i]) continue
     playback.difference = { step: playback.steps, effect: i }
     return
   }
+}
+
+/** A step has at most one wake-up. A hash does not show its type, so it is taken to be the one extra effect. */
+function withoutWakeUp(recorded: readonly string[], replayed: readonly string[]): readonly string[] {
+  if (recorded.length !== replayed.length + 1) return recorded
+  const extra = recorded.findIndex((hash, i) => hash !== replayed[i])
+  return recorded.toSpliced(extra, 1)
 }
 
 function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {

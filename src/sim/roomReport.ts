@@ -4,9 +4,9 @@ import type { RoomReport } from './liveThrough'
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const share = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`
 
-export function lineOfRoom({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs }: RoomReport): string {
+export function lineOfRoom({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs, newRooms, longestWaitMs }: RoomReport): string {
   const life = diedAtMs === null ? 'lives' : `dead since ${seconds(diedAtMs)}`
-  return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, anchors ${anchors}, alarms ${alarms}`
+  return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, anchors ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
 /** All runs together. */
@@ -19,6 +19,7 @@ export function linesOfRooms(reports: readonly RoomReport[]): string[] {
       sum(({ quietMs }) => quietMs),
       sum(({ peopledMs }) => peopledMs)
     )} of the time without a final block`,
-    `anchors ${sum(({ anchors }) => anchors)}, alarms ${sum(({ alarms }) => alarms)}`
+    `anchors ${sum(({ anchors }) => anchors)}, alarms ${sum(({ alarms }) => alarms)}`,
+    `new rooms ${sum(({ newRooms }) => newRooms)}, longest wait of a newcomer ${seconds(Math.max(0, ...reports.map(({ longestWaitMs }) => longestWaitMs)))}`
   ]
 }

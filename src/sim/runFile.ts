@@ -2,10 +2,13 @@
  * One run as text: the scenario and the plan of its faults, on one line of JSON. It is a file of its own (`--replay`), and the first line of an exported event log, whose
  * other lines are those of eventLog.ts (docs/SIMULATOR.md).
  */
+import { RECOVERY_MODES } from '../core/consensus/recoveryMode'
 import { familyModule } from '../core/families/registry'
 import { checkPlan } from './faultPlan'
 import type { FaultPlan } from './faultPlan'
 import { MUTANTS } from './mutants'
+import { RECOVERY_MUTANTS } from './recoveryMutants'
+import { RECOVERY_REVISION } from './recoveryRevision'
 import { LIAR_KINDS, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
@@ -23,7 +26,13 @@ export interface Run {
 /** Parts of a scenario that are functions are not in the text; a mutant comes back with its name. */
 export function encodeRun({ scenario, plan }: Run): string {
   const { mutant, familyOf: _familyOf, genesis: _genesis, ...plain } = scenario
-  return JSON.stringify({ quorumble: 'run', version: VERSION, scenario: { ...plain, mutant: mutant?.name ?? null }, faults: plan })
+  return JSON.stringify({
+    quorumble: 'run',
+    version: VERSION,
+    recoveryRevision: RECOVERY_REVISION,
+    scenario: { ...plain, mutant: mutant?.name ?? null },
+    faults: plan
+  })
 }
 
 /** @throws Error with a sentence for people when the text is no run */
@@ -41,6 +50,11 @@ export function decodeRun(text: string): Run {
   return { scenario, plan: checkPlan(value.faults, scenario.nodes) }
 }
 
+/** Whether a run that `decodeRun` accepts was written under earlier recovery rules. */
+export function isLegacyRun(text: string): boolean {
+  return (JSON.parse(text) as Record<string, unknown>).recoveryRevision !== RECOVERY_REVISION
+}
+
 function scenarioOf(fields: Record<string, unknown>): Scenario {
   const { mutant: mutantName, ...plain } = fields
   for (const [name, field] of Object.entries(plain)) {
@@ -48,7 +62,7 @@ function scenarioOf(fields: Record<string, unknown>): Scenario {
     if (reason !== null) throw new Error(`The scenario's "${name}" ${reason}.`)
   }
   for (const name of OWN_NUMBERS) if (!(name in plain)) throw new Error(`The scenario has no "${name}".`)
-  const mutant = mutantName == null ? null : MUTANTS.find(({ name }) => name === mutantName)
+  const mutant = mutantName == null ? null : [...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === mutantName)
   if (mutant === undefined) throw new Error(`There is no mutant "${String(mutantName)}".`)
   const scenario = { ...STANDARD, ...plain, mutant } as Scenario
   if (familyModule(scenario.family)?.modes[scenario.mode] === undefined)
@@ -63,6 +77,7 @@ function wrong(name: string, field: unknown): string | null {
   const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
   if (OWN_NUMBERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a whole number'
   if (OPTIONAL_NUMBERS.includes(name)) return field === null || isNumber(field) ? null : 'must be a number'
+  if (name === 'recovery') return RECOVERY_MODES.some(mode => mode === field) ? null : `must be one of ${RECOVERY_MODES.join(', ')}`
   const standard = (STANDARD as Record<string, unknown>)[name]
   if (standard === undefined) return 'is not known'
   if (name === 'liars') return Array.isArray(field) && field.every(kind => LIAR_KINDS.some(known => known === kind)) ? null : 'must be a list of liars'

@@ -66,6 +66,7 @@ export interface Mutant {
   /** Invariants of which one has to break. */
   finds: readonly Invariant[]
   rounds?: typeof RankedRounds
+  coordinator?: NodeOptions['coordinator']
   /** Other rules of blocks and transactions, on every node. */
   rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions'>>
   /** The checkers compute by the same wrong rules, as they would with a bug that nobody knows of: only what they judge by themselves can find it. */
@@ -166,6 +167,10 @@ export interface Scenario {
   plots: boolean
   /** A room as a server opens it: its genesis has no other agent and the parameters of every new room. The others are there while the plan has them visit. */
   visitors: boolean
+  /** With `visitors`: so many nodes, the first, keep every block as servers do. Only node 0 is the authority. */
+  servers: number
+  /** The run ends unjudged once the liars hold a third of a validator set, where no guarantee applies. */
+  stopsAtBound: boolean
   /** Whoever hears a gossip message hands it on to all others, as gossip does: what a liar shows to one, everybody has a moment later. */
   handsOn: boolean
   /** Where space decides, the liars' plots have so many leaves, a power of two; 0: as many as everybody's. */
@@ -223,6 +228,8 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
   taste: true,
   plots: false,
   visitors: false,
+  servers: 1,
+  stopsAtBound: false,
   handsOn: false,
   liarLeaves: 0,
   clones: 0,

@@ -1,5 +1,6 @@
 /** One simulated node: the real core and ingress, with what the simulation keeps about them. */
 import { nameAt } from '../agent/names'
+import type { PauseView } from '../bridge/views'
 import type { ChainRules } from '../core/chain/execute'
 import { encode } from '../core/codec'
 import type { Signer } from '../core/crypto/ed25519'
@@ -11,6 +12,7 @@ import { Ingress } from '../node/peers/ingress'
 import type { Roll } from '../node/peers/roll'
 import type { RequestName } from '../node/messages'
 import { NodeCore } from '../node/nodeCore'
+import { pauseView } from '../node/views/pauseView'
 import type { BucketTable } from './bucketTable'
 import type { SimClock } from './clock'
 import { liarOf } from './liars/createLiar'
@@ -95,7 +97,7 @@ export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
 }
 
 function openCore(
-  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors }, rules, roll }: NodeFrame,
+  { scenario: { anchorAfterMs, recovery, renewsRules, taste, mutant, visitors, servers }, rules, roll }: NodeFrame,
   index: number,
   signer: Signer,
   store: SimStore,
@@ -112,8 +114,9 @@ function openCore(
       // In families that let personalities have a say, these take the place of the above.
       personality: taste && tasteOf === undefined ? personalityAt(index) : undefined,
       // Both kinds in every run: those that keep all blocks, and those from whom old ones cannot be had. Of visitors none keeps them.
-      role: (visitors ? index === 0 : index % 2 === 0) ? 'archive' : 'full',
+      role: (visitors ? index < servers : index % 2 === 0) ? 'archive' : 'full',
       rounds: mutant?.rounds,
+      coordinator: mutant?.coordinator,
       rules: { ...rules, ...mutant?.rules?.(rules) },
       roll,
       limits: mutant?.limits,
@@ -162,6 +165,11 @@ export function describeNode({ index, core, online, liar }: SimNode): string {
     `set ${known === null ? 'unknown' : known.weights.size}, promised ${promised}, blocks ${blocks.join(' ')}`,
     `peers ${peers.join(' ')}, requests ${core.requestCount}, tree ${core.tree.size}`
   ].join(', ')
+}
+
+/** The pause that this node reports, without names. @param now virtual time */
+export function pauseOf(node: SimNode, now: number): PauseView | null {
+  return awake(node, now) ? pauseView(node.core, node.clock.at(now), () => '') : null
 }
 
 /** Is anybody there to take an input? */

@@ -16,7 +16,8 @@ const platform = { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF }
 describe('the simulator', () => {
   it('a standard plan has every kind of fault, all over when the network heals', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const plan = planFaults(scenario({ seed }))
+      // The operator of a restored authority is no fault.
+      const plan = planFaults(scenario({ seed })).filter(({ ifPaused }) => !ifPaused)
       expect(new Set(plan.map(({ kind }) => kind))).toEqual(new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor')))
       for (const fault of plan) if ('until' in fault) expect(fault.until).toBeLessThanOrEqual(150_000)
     }

@@ -16,6 +16,7 @@ import type { SyncFastVerifier } from '../core/crypto/verifier'
 import { ECVRF } from '../core/crypto/vrfScheme'
 import type { VrfScheme } from '../core/crypto/vrfScheme'
 import { familiesOf } from '../core/families/registry'
+import { REST_CALL } from '../core/schema'
 import type { Genesis } from '../core/schema'
 import { networkIdOf } from '../core/signing'
 import type { WorldState } from '../core/state/worldState'
@@ -26,6 +27,7 @@ import type { ProducerConfig } from '../agent/config/config'
 import type { Result } from '../core/result'
 import { BucketTable } from './bucketTable'
 import { Checkers } from './checkers'
+import { CheckpointWatch } from './checkpointWatch'
 import { SimClock } from './clock'
 import { Courier } from './courier'
 import type { CourierHost, Delivery, Hands, SentObserver } from './courier'
@@ -36,7 +38,7 @@ import { ExecutionMemo, sharedChecks } from './executionMemo'
 import { planFaults } from './faultPlan'
 import type { FaultPlan, Writes } from './faultPlan'
 import { Faults } from './faults'
-import type { FaultTarget } from './faults'
+import type { FaultTarget, Interrupt } from './faults'
 import { demandLiveness, demandNoTimer, InclusionWatch, SilenceWatch } from './liveness'
 import type { Liar } from './liars/liar'
 import { SimNetwork } from './network'
@@ -47,7 +49,7 @@ import { SeenBook } from './seenBook'
 import { genesisOf, SIM_EPOCH_MS } from './simGenesis'
 import { socialIntent } from './socialLoad'
 import { personalIntent } from './society'
-import { awake, createNode, describeNode, personalityAt, reopen } from './simNode'
+import { awake, createNode, describeNode, pauseOf, personalityAt, reopen } from './simNode'
 import type { NodeFrame, SimNode } from './simNode'
 import { Violation } from './violation'
 
@@ -87,6 +89,7 @@ type SimEvent =
   | { kind: 'disk'; node: number; life: number; input: Extract<Input, { type: 'chunks' | 'chunksKept' }> }
   | { kind: 'restart'; node: number; life: number }
   | { kind: 'thaw'; node: number }
+  | { kind: 'interrupt'; fault: Interrupt }
   | { kind: 'begin' | 'end'; fault: number }
   | { kind: 'transfer' | 'social' | 'look' }
 
@@ -155,6 +158,13 @@ export class Simulation {
   /** Virtual time, ms since 1970. */
   now = SIM_EPOCH_MS
   events = 0
+  /** How many checkpoints the authority has applied. */
+  checkpoints = 0
+  /** The liars have held a third of a validator set, which ended the run (`stopsAtBound`). */
+  isOutOfBound = false
+  readonly #checkpointWatch = new CheckpointWatch()
+  /** One side of each partition whose links are closed. */
+  readonly #closed = new Set<readonly number[]>()
   readonly #queue = new EventQueue<SimEvent>(SIM_EPOCH_MS)
   readonly #log: EventLog
   readonly #faults: Faults
@@ -292,7 +302,7 @@ export class Simulation {
   /** Runs to the scenario's end. @throws Violation */
   run(): SimResult {
     this.runUntil(SIM_EPOCH_MS + this.scenario.virtualMs)
-    this.judge()
+    if (!this.isOutOfBound) this.judge()
     return this.result()
   }
 
@@ -344,7 +354,7 @@ export class Simulation {
 
   /** @param time virtual, ms since 1970. @throws Violation */
   runUntil(time: number): void {
-    for (let at = this.#queue.nextAt; at <= time; at = this.#queue.nextAt) {
+    for (let at = this.#queue.nextAt; at <= time && !this.isOutOfBound; at = this.#queue.nextAt) {
       const event = this.#queue.pop()!
       this.#atThisTime = at > this.now ? 0 : this.#atThisTime + 1
       if (this.#atThisTime > MAX_EVENTS_AT_ONCE)
@@ -353,7 +363,7 @@ export class Simulation {
       this.events++
       this.#happen(event)
     }
-    this.now = Math.max(this.now, time)
+    if (!this.isOutOfBound) this.now = Math.max(this.now, time)
   }
 
   #happen(event: SimEvent): void {
@@ -382,6 +392,8 @@ export class Simulation {
         if (node.online && node.frozenUntil <= this.now) this.#input(node, { type: 'tick' }, 0)
         return
       }
+      case 'interrupt':
+        return this.#interrupt(event.fault)
       case 'begin':
       case 'end':
         this.#log.sink?.({ t: this.now - SIM_EPOCH_MS, n: -1, k: event.kind, fault: event.fault })
@@ -470,7 +482,8 @@ export class Simulation {
   #links(event: Extract<SimEvent, { kind: 'links' }>): void {
     const node = this.nodes[event.node]!
     if (!this.#takes(node, event)) return
-    const peers = this.nodes.filter(other => other !== node && other.online && !other.asleep).map(other => String(other.index))
+    const isLinked = ({ index }: SimNode): boolean => [...this.#closed].every(left => left.includes(index) === left.includes(node.index))
+    const peers = this.nodes.filter(other => other !== node && other.online && !other.asleep && isLinked(other)).map(other => String(other.index))
     this.#input(node, { type: 'links', peers }, peers.length)
   }
 
@@ -479,6 +492,7 @@ export class Simulation {
   #perform(node: SimNode, effect: Effect): void {
     switch (effect.type) {
       case 'publish':
+        if (node.index === 0) this.#watchAuthority(node, effect.message)
         return this.#courier.publish(node, effect.topic, effect.message)
       case 'request':
         return this.#courier.sendRequest(node, effect)
@@ -524,7 +538,26 @@ export class Simulation {
   /** The anchor takes effect at its author before it is told to anybody, and before the final block is written. */
   #noteAnchor(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): void {
     const set = node.core.rounds.setAt(height + 1)
-    if (set !== null && equalBytes(node.signer.publicKey, this.genesis.authority)) this.checkers.anchored({ height, hash, set })
+    if (set === null || !equalBytes(node.signer.publicKey, this.genesis.authority)) return
+    this.checkers.anchored({ height, hash, set })
+    this.checkpoints++
+    this.#planInterrupt('checkpoint')
+    this.#checkBound()
+  }
+
+  #watchAuthority({ core }: SimNode, message: Extract<Effect, { type: 'publish' }>['message']): void {
+    if (message.kind === 'rest' && message.value.what === REST_CALL) this.#planInterrupt('call')
+    if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving) this.#check(() => this.#checkpointWatch.published(message.value, this.now))
+  }
+
+  /** The Byzantine bound applies to each validator set, and sets shrink when honest nodes are absent. */
+  #checkBound(): void {
+    if (!this.scenario.stopsAtBound) return
+    const liars = new Set(this.nodes.filter(node => !this.isHonest(node)).map(({ signer }) => toHex(signer.publicKey)))
+    for (let ahead = 1; ahead <= this.genesis.epochLength * this.genesis.lookahead; ahead++) {
+      const set = this.checkers.setAt(this.checkers.height + ahead)
+      if (set !== undefined && 3 * [...liars].reduce((sum, key) => sum + (set.weights.get(key) ?? 0), 0) >= set.total) this.isOutOfBound = true
+    }
   }
 
   #tell(node: SimNode, event: CoreEvent): void {
@@ -599,8 +632,10 @@ export class Simulation {
     if (this.isHonest(node)) this.#check(() => this.checkers.committed(node.index, batch, node.store))
     const { height } = this.checkers
     if (height > before) this.#check(() => this.room.risen(this.now, before, height, each => this.nodes.some(({ liar }) => liar?.spoilt.has(each) === true)))
-    node.store.commit(batch, this.now, this.#diskMs())
+    const doneAt = node.store.commit(batch, this.now, this.#diskMs())
     if (batch.final === null) return
+    if (node.index === 0) this.#checkpointWatch.written(batch.final.height, this.now, doneAt)
+    if (height > before) this.#checkBound()
     if (this.isHonest(node)) this.#silence.final(node.index, this.now - SIM_EPOCH_MS)
     if (this.checkers.height > this.#rises.at(-1)!.height) this.#rises.push({ at: this.now, height: this.checkers.height })
     this.#settled()
@@ -634,15 +669,21 @@ export class Simulation {
       timeOf: ms => SIM_EPOCH_MS + ms,
       switchOff: (index, writes) => this.#switchOff(this.nodes[index]!, writes),
       switchOn: index => this.restart(index),
-      wipe: (index, backup) => {
-        this.nodes[index]!.store.wipe(backup)
-        if (this.nodes[index]!.liar === null) this.checkers.lost(index)
+      wipe: (index, backup) => this.#wipe(this.nodes[index]!, backup),
+      closeLinks: left => {
+        this.#closed.add(left)
+        this.#announceLinks()
+        return () => {
+          this.#closed.delete(left)
+          this.#announceLinks()
+        }
       },
       freeze: (index, until) => this.#freeze(this.nodes[index]!, until),
       drift: (index, rateMilli) => this.#drift(this.nodes[index]!, rateMilli),
       // A second one at the same moment is refused, as it is to people.
-      anchor: () => {
-        if (this.nodes[0]!.core.stalled) this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
+      anchor: ifPaused => {
+        const server = this.nodes[0]!
+        if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled) this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.liar!.lies = true),
       // Who has not registered yet is refused, and closes the page all the same.
@@ -653,6 +694,23 @@ export class Simulation {
       sleep: (index, until) => this.#sleep(this.nodes[index]!, until),
       wake: index => this.#wake(this.nodes[index]!)
     }
+  }
+
+  #wipe(node: SimNode, backup: boolean): void {
+    node.store.wipe(backup)
+    if (node.liar === null) this.checkers.lost(node.index)
+  }
+
+  #planInterrupt(on: Interrupt['on']): void {
+    const fault = this.#faults.takeInterrupt(on)
+    if (fault !== null) this.#queue.push(this.now + fault.afterMs, { kind: 'interrupt', fault })
+  }
+
+  #interrupt({ writes, restores, downMs }: Interrupt): void {
+    const authority = this.nodes[0]!
+    if (!this.#switchOff(authority, writes)) return
+    if (restores) this.#wipe(authority, true)
+    this.#queue.push(this.now + downMs, { kind: 'restart', node: 0, life: authority.life })
   }
 
   #switchOff(node: SimNode, writes: Writes): boolean {

@@ -1,4 +1,5 @@
 /** One run of a room that people come to and leave: what it is made of. */
+import type { Fault } from '../faultPlan'
 import type { Run } from '../runFile'
 import { CALM, STANDARD } from '../scenario'
 import type { Scenario } from '../scenario'
@@ -16,6 +17,10 @@ const CROWDS: readonly HabitName[] = ['groups', 'class', 'tabs']
 /** A liar comes at the beginning, is honest until it has a seat, and stays, ms. */
 const LIAR_COMES_MS = 10_000
 const LIAR_LIES_MS = 60_000
+/** Assumed time for an open page to notice that the server has a new room and to join it, ms. */
+const REJOIN_MS = 5000
+/** Added to the seed for each new room, which so gets its own genesis. */
+const SEED_STEP = 1_000_003
 
 export type VisitOptions = Pick<Scenario, 'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'> & { habits: readonly HabitName[] }
 
@@ -42,4 +47,20 @@ export function visitedRoom({ habits, ...options }: VisitOptions): Run {
     healAtMs: virtualMs
   }
   return { scenario, plan }
+}
+
+/**
+ * The remainder of a run, in a new room with its own genesis. Visitors who are present join it.
+ * @param openedAt ms since the start of the run
+ * @param count 1 for the first new room
+ */
+export function nextRoom({ scenario, plan }: Run, openedAt: number, count: number): Run {
+  const virtualMs = scenario.virtualMs - openedAt
+  const remaining = plan.flatMap((fault): Fault[] => {
+    const at = fault.at - openedAt
+    if (!('until' in fault)) return at >= 0 || fault.kind === 'liar' ? [{ ...fault, at: Math.max(0, at) }] : []
+    const span = { at: at >= 0 ? at : fault.kind === 'visit' ? REJOIN_MS : 0, until: fault.until - openedAt }
+    return span.until > span.at ? [{ ...fault, ...span }] : []
+  })
+  return { scenario: { ...scenario, seed: scenario.seed + count * SEED_STEP, virtualMs, healAtMs: virtualMs }, plan: remaining }
 }

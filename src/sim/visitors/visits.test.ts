@@ -63,6 +63,15 @@ describe('people who come and go', () => {
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)
   })
 
+  it('get a new room two minutes after the validators of the old one have vanished', { tags: 'slow' }, () => {
+    const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
+    const plan = [...group, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
+    const { report } = liveThrough({ scenario: { ...room(190_000).scenario, nodes: 6, pauseLimitMs: 150_000 }, plan }, platform)
+    expect(report).toMatchObject({ newRooms: 1, anchors: 0, diedAtMs: null, failures: [] })
+    expect(report.longestWaitMs).toBeGreaterThan(110_000)
+    expect(report.longestWaitMs).toBeLessThan(140_000)
+  })
+
   it('are waited for only while one of them is honest: a liar that stays for the break is no class', () => {
     const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
     expect(liveThrough(visitedRoom({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(0)

@@ -1,0 +1,32 @@
+/** S5 for checkpoints: the authority publishes one only after its disk holds the block as final. */
+import { decode } from '../core/codec'
+import { ReanchorPayload } from '../core/schema'
+import type { Transaction } from '../core/schema'
+import { TX_REANCHOR } from '../core/state/transactions'
+import { Violation } from './violation'
+
+export class CheckpointWatch {
+  /** The highest final height whose write has completed. */
+  #storedHeight = 0
+  #pending: { height: number; doneAt: number }[] = []
+
+  /** The authority starts to write a final block. */
+  written(height: number, now: number, doneAt: number): void {
+    this.#settle(now)
+    this.#pending.push({ height, doneAt })
+  }
+
+  /** @throws Violation S5 */
+  published({ kind, payload }: Transaction, now: number): void {
+    const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
+    if (checkpoint?.ok !== true) return
+    this.#settle(now)
+    const { height } = checkpoint.value
+    if (height > this.#storedHeight) throw new Violation('S5', `the authority published its checkpoint at ${height} before it was stored`)
+  }
+
+  #settle(now: number): void {
+    for (const { height, doneAt } of this.#pending) if (doneAt <= now) this.#storedHeight = Math.max(this.#storedHeight, height)
+    this.#pending = this.#pending.filter(({ doneAt }) => doneAt > now)
+  }
+}

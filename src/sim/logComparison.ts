@@ -1,0 +1,58 @@
+/** Compares the event log in a run file with the log of its replay, one line at a time. */
+import type { LogLine } from './eventLog'
+import { decodeRun, isLegacyRun } from './runFile'
+import type { Run } from './runFile'
+
+/** Later differences follow from the first. */
+const SHOWN_DIFFERENCES = 3
+
+export class LogComparison {
+  readonly run: Run
+  readonly #isLegacy: boolean
+  readonly #differences: string[] = []
+  /** The file's next line; null at its end. */
+  #next: string | null
+  #compared = 0
+  #differing = 0
+  #endedEarly = false
+  #hasPartialLine = false
+
+  /** @param lines may return a last line that has no line feed. @throws Error if the first is no run */
+  constructor(readonly lines: Iterator<string, string | undefined>) {
+    const header = this.#read() ?? ''
+    this.run = decodeRun(header)
+    this.#isLegacy = isLegacyRun(header)
+    this.#next = this.#read()
+  }
+
+  #read(): string | null {
+    for (;;) {
+      const { done, value = '' } = this.lines.next()
+      if (done !== true && value === '') continue
+      if (done !== true || value.endsWith('}')) return value
+      this.#hasPartialLine ||= value !== ''
+      return null
+    }
+  }
+
+  compare(line: LogLine): void {
+    if (this.#next === null) return void (this.#endedEarly = true)
+    const text = JSON.stringify(line)
+    this.#compared++
+    if (text !== this.#next && ++this.#differing <= SHOWN_DIFFERENCES)
+      this.#differences.push(`line ${this.#compared + 1} differs\n  file: ${this.#next}\n  now:  ${text}`)
+    this.#next = this.#read()
+  }
+
+  /** @returns what to tell the user, and whether the log gives no reason to fail the replay */
+  finish(): { lines: string[]; isAccepted: boolean } {
+    for (; this.#next !== null; this.#next = this.#read()) this.#differing++
+    const isSame = this.#differing === 0
+    if (this.#hasPartialLine || (isSame && this.#endedEarly && this.#compared > 0))
+      return { lines: ['the log is cut short: the file ends before the run does. Export the run again.'], isAccepted: false }
+    if (isSame) return { lines: this.#compared === 0 ? [] : [`the log is the same, ${this.#compared} lines`], isAccepted: true }
+    if (!this.#isLegacy) return { lines: [...this.#differences, `${this.#differing} lines of the log differ`], isAccepted: false }
+    const reason = 'it was written under earlier recovery rules, whose timers give another order of events'
+    return { lines: [`the log is not comparable: ${reason}. Its faults were replayed and the invariants checked.`], isAccepted: true }
+  }
+}

@@ -1,0 +1,20 @@
+/** Measures how long honest visitors wait for their registration to become final at the server. */
+import type { Simulation } from '../simulation'
+
+export class NewcomerWatch {
+  longestWaitMs = 0
+  /** Since when each node has been waiting. A wait continues into a new room. */
+  readonly #since = new Map<number, number>()
+
+  /** @param elapsed ms since the start of the first room */
+  look({ nodes }: Simulation, elapsed: number): void {
+    const state = nodes[0]!.core.tree.final.state!
+    for (const { index, online, liar, signer } of nodes) {
+      if (!online || liar !== null) continue
+      const since = this.#since.get(index) ?? elapsed
+      this.longestWaitMs = Math.max(this.longestWaitMs, elapsed - since)
+      if (state.agent(signer.publicKey) === null) this.#since.set(index, since)
+      else this.#since.delete(index)
+    }
+  }
+}
