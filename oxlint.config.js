@@ -10,6 +10,7 @@ const NOT_PURE = ['**/*.test.ts', 'src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core
 const COMMAND_LINE = [
   'docs/examples/**',
   'scripts/**',
+  'model/**',
   'bench/**/*.ts',
   'headless/**',
   'src/sim/cli.ts',

@@ -22,7 +22,7 @@ import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './lib/testPlan.mjs
 
 const MINUTE_MS = 60_000
 /** These only end a stage that hangs. */
-const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUTE_MS, e2e: 60 * MINUTE_MS, browsers: 20 * MINUTE_MS }
+const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUTE_MS, e2e: 60 * MINUTE_MS, browsers: 20 * MINUTE_MS, model: 10 * MINUTE_MS }
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 /** How many of the slowest files the summary names. */
@@ -102,6 +102,11 @@ async function runBrowsers() {
   record('browsers', ending, countSummary(ending.output, ending.ok), ['npm run test:browsers'])
 }
 
+async function runModel() {
+  const ending = await runCommand([process.execPath, '--import', 'tsx', 'model/check.ts'], { timeoutMs: patience(TIMEOUT_MS.model) })
+  recordSingle('model', 'npm run model', ending)
+}
+
 /** @returns {never} */
 function finish() {
   if (replayCommands.length > 0) console.log(`\nTo replay the failures:\n${replayCommands.join('\n')}`)
@@ -131,7 +136,8 @@ await programFile('simulator')
 
 const jobs = [
   ...(plan.checks ? CHECK_NAMES : []).map(name => async () => recordSingle(`check: ${name}`, `npm run check -- --only ${name}`, await runCheck(name))),
-  ...plan.simulations.map(simulation => () => runSimulation(simulation))
+  ...plan.simulations.map(simulation => () => runSimulation(simulation)),
+  ...(plan.model ? [runModel] : [])
 ]
 // One job runs beside the unit tests, and two at a time once they have finished.
 await Promise.all([runVitest('unit', 'vitest.config.ts').then(() => workOff(jobs)), workOff(jobs)])

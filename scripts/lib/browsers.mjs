@@ -1,8 +1,6 @@
 // @ts-check
 /** Finds and installs the programs that the cross-browser suite needs besides Chromium. */
-import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { installOnDebian, which } from './systemPackages.mjs'
 
 /** Each program's command names, best first, and the Debian package that provides it. */
 const PROGRAMS = {
@@ -14,12 +12,6 @@ const PROGRAMS = {
 }
 
 /** @typedef {keyof typeof PROGRAMS} Program */
-
-/** @param {string[]} commands @returns {string | undefined} the path of the first one on the PATH */
-function which(commands) {
-  const folders = (process.env.PATH ?? '').split(delimiter)
-  return commands.flatMap(command => folders.map(folder => join(folder, command))).find(path => existsSync(path))
-}
 
 /** @param {Program} program @returns {string} its path @throws Error if it is not installed */
 export function browserProgram(program) {
@@ -35,22 +27,11 @@ function missingPackages() {
   return [...new Set(missing.map(({ debian }) => debian))]
 }
 
-/** @param {string[]} args @returns {boolean} whether it succeeded; it never asks for a password */
-function aptGet(args) {
-  const [file = '', ...rest] = [...(process.getuid?.() === 0 ? [] : ['sudo', '-n']), 'apt-get', ...args]
-  console.log(`  $ ${file} ${rest.join(' ')}`)
-  return spawnSync(file, rest, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
-}
-
 /** Installs missing programs on Debian. @throws Error that lists what is still missing */
 export function ensureBrowsers() {
   const wanted = missingPackages()
   if (wanted.length === 0) return
-  // Only Debian itself: Ubuntu has no firefox-esr package.
-  if (existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'))) {
-    console.log(`Installing the Debian packages ${wanted.join(', ')}.`)
-    if (aptGet(['update'])) aptGet(['install', '-y', '--no-install-recommends', ...wanted])
-  }
+  installOnDebian(wanted)
   const missing = missingPackages().join(' ')
   if (missing)
     throw new Error(

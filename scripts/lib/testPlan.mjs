@@ -11,6 +11,7 @@
  * @property {string[]} e2e Vitest options for the browser specs
  * @property {Simulation[]} simulations
  * @property {boolean} browsers whether to run `npm run test:browsers`
+ * @property {boolean} model whether to run `npm run model`
  */
 
 const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
@@ -57,15 +58,16 @@ export const QUICK_PLAN = {
   unit: ['--tags-filter=!slow'],
   e2e: ['--tags-filter=quick'],
   simulations: eachFamily(1),
-  browsers: false
+  browsers: false,
+  model: false
 }
 
 /** @type {Plan} */
-export const FULL_PLAN = { tier: 'all', checks: true, unit: [], e2e: [], simulations: ALL_SIMULATIONS, browsers: true }
+export const FULL_PLAN = { tier: 'all', checks: true, unit: [], e2e: [], simulations: ALL_SIMULATIONS, browsers: true, model: true }
 
 /**
  * A shard runs whole test files, including their quick tests. It leaves out the checks and the
- * cross-browser suite, which CI runs on every commit.
+ * cross-browser suite, which CI runs on every commit. The last shard checks the model.
  * @param {Shard} shard
  * @returns {Plan}
  */
@@ -73,5 +75,5 @@ export function shardPlan({ index, count }) {
   // With more shards than files, some shards have no file.
   const options = [`--shard=${index}/${count}`, '--passWithNoTests']
   const simulations = ALL_SIMULATIONS.filter((_, position) => position % count === index - 1)
-  return { tier: 'all', checks: false, unit: options, e2e: options, simulations, browsers: false }
+  return { tier: 'all', checks: false, unit: options, e2e: options, simulations, browsers: false, model: index === count }
 }

@@ -20,6 +20,11 @@ describe('the shards together', () => {
     expect(new Set(names).size).toBe(names.length)
   })
 
+  it.each([1, 8])('check the model exactly once, which the quick run never does: %i shards', count => {
+    expect(shardsOf(count).filter(plan => plan.model)).toHaveLength(1)
+    expect([FULL_PLAN.model, QUICK_PLAN.model]).toEqual([true, false])
+  })
+
   it.each([
     ['unit', 'vitest.config.ts', '.test.ts'],
     ['e2e', 'e2e/vitest.config.ts', '.spec.ts']

@@ -1,0 +1,121 @@
+/** The bounded networks that are searched exhaustively, and the bugs that each must expose. */
+import type { Network, NodeSet } from './parameters'
+
+/** The keys are the switches in protocol.pml. */
+export const BUGS = {
+  BUG_FINALISES_ANY: 'a validator finalises although it notarised another block',
+  BUG_FORCED_RESTART: 'a forced restart',
+  BUG_CRASH_SAFE: 'crash-safe recovery with a Byzantine validator',
+  BUG_OWN_ABSTENTION: 'the authority counts its own abstention that starts above its round',
+  BUG_FORGETS_RELEASE: 'the authority forgets a release at a restart',
+  BUG_RESUMES_EARLY: 'a released validator votes before it learns the newest checkpoint',
+  BUG_CURRENT_SET_ONLY: "the authority weighs only the current height's set",
+  BUG_R15_FINALISE_ONLY: 'R15 applies to finalisations only',
+  BUG_NO_R15: 'R15 is off',
+  BUG_PUBLISHES_UNSTORED: 'the authority publishes a checkpoint before it is stored',
+  BUG_COUNTS_BEFORE_LEARNING: 'a node counts votes for a block before it learns the checkpoint in it'
+}
+export type Bug = keyof typeof BUGS
+
+export interface Configuration extends Network {
+  name: string
+  /** The sets that a checkpoint may name. */
+  newSets: readonly NodeSet[]
+  /** The authority recovers in rounds up to this one. search.pml supports 2 rounds and 2 checkpoints. */
+  lastRecoveryRound: 0 | 1 | 2
+  /** The nodes that may say goodbye and return. */
+  leavers?: NodeSet
+  /** Whether the authority can lose its memory. Every configuration covers restarts of other nodes. */
+  restarts?: boolean
+  bugs: readonly Bug[]
+}
+
+/** The shortest epochs, so that a set change and the expiry of an abstention fit into three heights. */
+const BASE = { mode: 'crash-safe', epochLength: 1, lookahead: 1, checkpoints: 1, lastRecoveryRound: 1 } as const
+const FOUR = [0, 1, 2, 3]
+
+export const CONFIGURATIONS: readonly Configuration[] = [
+  {
+    ...BASE,
+    name: 'rounds',
+    weights: [1, 1, 1, 1],
+    byzantine: true,
+    initialSets: [FOUR],
+    // Two branches of three blocks with a further fork at height 2. Block 1 changes the set of height 3.
+    blocks: [{ parent: 0, elects: [0, 1] }, { parent: 0 }, { parent: 1 }, { parent: 1 }, { parent: 2 }, { parent: 3 }, { parent: 5 }],
+    checkpoints: 0,
+    lastRecoveryRound: 0,
+    newSets: [],
+    bugs: ['BUG_FINALISES_ANY']
+  },
+  {
+    ...BASE,
+    name: 'crash-safe',
+    weights: [1, 1, 1, 1],
+    initialSets: [FOUR],
+    blocks: [{ parent: 0 }, { parent: 0 }, { parent: 1 }, { parent: 2, carries: 1 }],
+    newSets: [[0], [0, 1, 2]],
+    bugs: ['BUG_FORCED_RESTART', 'BUG_OWN_ABSTENTION']
+  },
+  {
+    ...BASE,
+    name: 'proven',
+    mode: 'proven',
+    weights: [1, 1, 1, 1],
+    byzantine: true,
+    initialSets: [FOUR],
+    blocks: [{ parent: 0 }, { parent: 0 }, { parent: 1 }, { parent: 2, carries: 1 }, { parent: 1, carries: 1 }],
+    lastRecoveryRound: 2,
+    newSets: [FOUR, [0]],
+    bugs: ['BUG_CRASH_SAFE']
+  },
+  {
+    ...BASE,
+    name: 'goodbyes',
+    weights: [1, 1, 2],
+    initialSets: [[0, 1, 2]],
+    blocks: [{ parent: 0 }, { parent: 0 }, { parent: 1 }, { parent: 2, carries: 1 }],
+    newSets: [[0]],
+    leavers: [2],
+    restarts: true,
+    bugs: ['BUG_FORGETS_RELEASE', 'BUG_RESUMES_EARLY']
+  },
+  {
+    ...BASE,
+    name: 'set-change',
+    weights: [1, 1, 1],
+    initialSets: [
+      [0, 1],
+      [1, 2]
+    ],
+    // The set of height 3 depends on the branch.
+    blocks: [{ parent: 0, elects: [2] }, { parent: 0 }, { parent: 1 }, { parent: 2 }, { parent: 3 }, { parent: 1, carries: 1 }],
+    lastRecoveryRound: 2,
+    newSets: [[0], [0, 1], [0, 2], [0, 1, 2]],
+    bugs: ['BUG_CURRENT_SET_ONLY']
+  },
+  {
+    ...BASE,
+    name: 'after-checkpoint',
+    weights: [1, 1, 1],
+    lookahead: 2,
+    initialSets: [[0, 1], [0, 1], [2]],
+    // Above block 1, one branch carries the checkpoint and the other does not.
+    blocks: [{ parent: 0 }, { parent: 1 }, { parent: 1, carries: 1 }, { parent: 2 }, { parent: 3 }, { parent: 2, carries: 1 }, { parent: 0 }],
+    lastRecoveryRound: 2,
+    newSets: [[0], [0, 1], [0, 2], [0, 1, 2]],
+    bugs: ['BUG_R15_FINALISE_ONLY', 'BUG_NO_R15']
+  },
+  {
+    ...BASE,
+    name: 'two-checkpoints',
+    weights: [1, 1, 1],
+    initialSets: [[1, 2]],
+    blocks: [{ parent: 0 }, { parent: 0 }, { parent: 1, carries: 1 }, { parent: 1 }, { parent: 4, carries: 2 }],
+    checkpoints: 2,
+    lastRecoveryRound: 2,
+    newSets: [[0], [0, 1, 2]],
+    restarts: true,
+    bugs: ['BUG_PUBLISHES_UNSTORED', 'BUG_COUNTS_BEFORE_LEARNING']
+  }
+]

@@ -1,0 +1,61 @@
+/** Turns a description of a network into the headers that the Promela files include. */
+
+/** Node numbers. Node 0 is the authority. */
+export type NodeSet = readonly number[]
+
+export interface Block {
+  /** Blocks are numbered from 1 in the order of their list. Block 0 is the final root. */
+  parent: number
+  /** The number of the checkpoint that this block carries. */
+  carries?: number
+  /** The set that this block names for a later epoch. The default is the last initial set. */
+  elects?: NodeSet
+}
+
+export interface Network {
+  /** The voting weight of each node. */
+  weights: readonly number[]
+  /** Whether the last node is Byzantine. */
+  byzantine?: boolean
+  mode: 'crash-safe' | 'proven'
+  epochLength: number
+  lookahead: number
+  /** The sets that the root has decided, from height 1 on. The last one repeats. */
+  initialSets: readonly NodeSet[]
+  blocks: readonly Block[]
+  /** The largest number of checkpoints. */
+  checkpoints: number
+}
+
+export const maskOf = (set: NodeSet): number => set.reduce((mask, node) => mask | (1 << node), 0)
+
+export function parametersHeader(network: Network, more: Record<string, number> = {}): string {
+  const { weights, byzantine = false, blocks } = network
+  const heights = [0]
+  for (const { parent } of blocks) heights.push(heights[parent]! + 1)
+  const masks = network.initialSets.map(maskOf)
+  const values = {
+    NODES: weights.length,
+    HONEST_NODES: weights.length - Number(byzantine),
+    BYZANTINE: byzantine ? maskOf([weights.length - 1]) : 0,
+    PROVEN: Number(network.mode === 'proven'),
+    EPOCH_LENGTH: network.epochLength,
+    LOOKAHEAD: network.lookahead,
+    BLOCKS: heights.length,
+    // The root's height, and the round after the highest block.
+    HEIGHTS: Math.max(...heights) + 2,
+    CHECKPOINTS: network.checkpoints,
+    'INITIAL_SET(h)': masks.slice(0, -1).reduceRight((later, mask, index) => `((h) == ${index + 1} -> ${mask} : ${later})`, String(masks.at(-1))),
+    ...more
+  }
+  return Object.entries(values)
+    .map(([name, value]) => `#define ${name} ${value}\n`)
+    .join('')
+}
+
+export function setupHeader({ weights, blocks, initialSets }: Network): string {
+  return [
+    ...weights.map((weight, node) => `addNode(${node}, ${weight});\n`),
+    ...blocks.map(({ parent, carries = 0, elects = initialSets.at(-1)! }, index) => `addBlock(${index + 1}, ${parent}, ${carries}, ${maskOf(elects)});\n`)
+  ].join('')
+}

@@ -1,0 +1,342 @@
+/*
+ * The rules of the rounds and of recovery. Each step is a guard (MAY_...) and an inline with its
+ * effect. search.pml takes the steps in every order; conformance.pml takes them as a trace says.
+ *
+ * A message that was sent stays available forever, and no node has to act on it. That covers
+ * loss, delay, duplication, partitions and crashes. A node has no round counter: it may act in any
+ * round whose parent it can prove, which covers the lower round that it has after a restart.
+ *
+ * Variables: v is a node, b and p are blocks, h is a height, and k is the number of a checkpoint.
+ * Checkpoint 0 is the root block. Sets of nodes are bit masks. BUG_... switches one fix off.
+ */
+#define AUTHORITY 0
+#define GOODBYE 255
+#define BIT(v) (1 << (v))
+#define HAS(set, v) (((set) & BIT(v)) != 0)
+#define MAX(x, y) ((x) > (y) -> (x) : (y))
+
+/* ---- Constants, which setup.h fills in ---- */
+
+hidden byte parent[BLOCKS];
+hidden byte height[BLOCKS];
+hidden byte carried[BLOCKS];  /* The newest checkpoint that the block's branch carries. */
+hidden byte elected[BLOCKS];  /* The validator set that the block's state names for a later epoch. */
+hidden byte ancestors[BLOCKS * HEIGHTS];
+hidden byte weight[256];  /* By set of nodes. */
+hidden byte i, j;
+
+#define ANCESTOR(b, h) ancestors[(b) * HEIGHTS + (h)]
+#define EXTENDS(b, p) (height[b] >= height[p] && ANCESTOR(b, height[p]) == (p))
+
+inline addBlock(id, parentId, checkpoint, set) {
+  parent[id] = parentId;
+  height[id] = height[parentId] + 1;
+  carried[id] = MAX(checkpoint, carried[parentId]);
+  elected[id] = set;
+  for (i : 0 .. height[parentId]) { ANCESTOR(id, i) = ANCESTOR(parentId, i) }
+  ANCESTOR(id, height[id]) = id
+}
+
+inline addNode(id, votingWeight) {
+  for (i : 0 .. BIT(id) - 1) { weight[BIT(id) + i] = weight[i] + votingWeight }
+  skip
+}
+
+/* ---- State ---- */
+
+/* Votes, which are stored before they are signed (R6). They do not name a validator set. */
+byte notarisers[BLOCKS];
+byte finalisers[BLOCKS];
+/* Summaries of the votes. */
+byte notarisedOne[HEIGHTS];
+byte notarisedTwo[HEIGHTS];
+byte finalisedOne[HEIGHTS];
+byte firstUnsigned[NODES];
+
+byte published;                 /* The number of published checkpoints. */
+byte target[CHECKPOINTS + 1];
+byte members[CHECKPOINTS + 1];
+byte known[NODES];              /* The newest checkpoint that each node has learned. */
+byte finalTip[CHECKPOINTS + 1]; /* The highest block that is final to a node that knows k. */
+
+/* Each node's stored abstention. abstainsUntil is 0 if it has none. */
+byte abstainsFrom[NODES];
+byte abstainsUntil[NODES];
+/* Messages. An abstention stays here after it has ended, as a stale message does. */
+byte answers[HEIGHTS];          /* By the rounds that they cover. */
+byte goodbyes[HEIGHTS];         /* By their first height. */
+byte releaseNeeds[NODES];       /* 1 + the final height that a pending release requires. */
+
+/* The authority's memory, and the one row of its database that matters for releases. */
+bool isUnstored;
+byte released[NODES];
+byte distrustsUpTo;
+byte storedUpTo;
+
+/* ---- Validator sets (R9): validatorSet.ts, decidedSets.ts, pendingAnchor.ts ---- */
+
+#define EPOCH_OF(h) (((h) - 1) / EPOCH_LENGTH)
+#define LAST_VOTE_HEIGHT(h) ((EPOCH_OF(h) + LOOKAHEAD + 1) * EPOCH_LENGTH)
+#define DECIDER(b, h) ANCESTOR(b, MAX(0, (EPOCH_OF(h) - LOOKAHEAD) * EPOCH_LENGTH))
+/* The set of height h on the branch of b, for a node that knows checkpoint k. */
+#define SET_AT(k, b, h) \
+  (carried[DECIDER(b, h)] < (k) -> members[k] : \
+    (DECIDER(b, h) == 0 -> INITIAL_SET(h) : elected[DECIDER(b, h)]))
+#define SET_OF(k, b) SET_AT(k, b, height[b])
+#define IS_DECIDED(k, b) EXTENDS(finalTip[k], DECIDER(b, height[b]))
+
+/* ---- Certificates: knownRounds.ts ---- */
+
+/* A node that has executed a block has learned the checkpoints that its branch carries. */
+#ifdef BUG_COUNTS_BEFORE_LEARNING
+#define MAY_EXECUTE(k, b) (carried[b] <= published && EXTENDS(b, target[carried[b]]))
+#else
+#define MAY_EXECUTE(k, b) (carried[b] <= (k))
+#endif
+#define IS_OPEN(k, b) ((b) != target[k] && EXTENDS(b, target[k]) && MAY_EXECUTE(k, b))
+
+/* A Byzantine validator has signed every vote and every abstention. */
+#define IS_QUORUM(voters, set) (3 * weight[((voters) | BYZANTINE) & (set)] > 2 * weight[set])
+#define IS_CERTIFIED(k, b, voters) \
+  (IS_OPEN(k, b) && IS_DECIDED(k, b) && IS_QUORUM(voters, SET_OF(k, b)))
+#define IS_PARENT(k, p) \
+  ((p) == target[k] || (p) == finalTip[k] || IS_CERTIFIED(k, p, notarisers[p]))
+
+/* ---- The property: no two conflicting blocks are ever final ---- */
+
+inline makeFinal(k, b) {
+  for (j : 0 .. published) {
+    if
+    :: EXTENDS(b, finalTip[j]) || EXTENDS(finalTip[j], b)
+    :: else -> printf("FORK: blocks %d and %d are both final\n", finalTip[j], b); assert(false)
+    fi
+  }
+  finalTip[k] = (height[b] > height[finalTip[k]] -> b : finalTip[k])
+}
+
+/* A block is final as soon as any observer, however far behind, could count a quorum for it. */
+hidden byte view, candidate;
+inline countFinalisations() {
+  for (view : 0 .. published) {
+    for (candidate : 1 .. BLOCKS - 1) {
+      if
+      :: finalisers[candidate] != 0 && IS_CERTIFIED(view, candidate, finalisers[candidate]) ->
+        makeFinal(view, candidate)
+      :: else
+      fi
+    }
+  }
+  skip
+}
+
+/* ---- Votes (R3, R5, R15): rankedRounds.ts ---- */
+
+#define IS_SILENT(v, h) (abstainsUntil[v] != 0 && (h) <= LAST_VOTE_HEIGHT(abstainsFrom[v]))
+#define MAY_VOTE(v, b) \
+  (!HAS(finalisedOne[height[b]], v) && !IS_SILENT(v, height[b]) && IS_OPEN(known[v], b) && \
+    IS_DECIDED(known[v], b) && HAS(SET_OF(known[v], b), v))
+
+#if defined(BUG_NO_R15)
+#define R15_NOTARISE(v, b) true
+#define R15_FINALISE(v, b) true
+#elif defined(BUG_R15_FINALISE_ONLY)
+#define R15_NOTARISE(v, b) true
+#define R15_FINALISE(v, b) (carried[b] >= known[v])
+#else
+#define R15_NOTARISE(v, b) (carried[b] >= known[v])
+#define R15_FINALISE(v, b) (carried[b] >= known[v])
+#endif
+
+/* Ranks and timers only restrict which block a validator chooses, so any block will do. */
+#define MAY_NOTARISE(v, b) \
+  (!HAS(notarisers[b], v) && R15_NOTARISE(v, b) && MAY_VOTE(v, b) && IS_PARENT(known[v], parent[b]))
+
+inline notarise(v, b) {
+  printf("node %d notarises block %d\n", v, b);
+  notarisers[b] = notarisers[b] | BIT(v);
+  notarisedTwo[height[b]] = notarisedTwo[height[b]] | (notarisedOne[height[b]] & BIT(v));
+  notarisedOne[height[b]] = notarisedOne[height[b]] | BIT(v);
+  firstUnsigned[v] = MAX(firstUnsigned[v], height[b])
+}
+
+#ifdef BUG_FINALISES_ANY
+#define NOTARISED_ANOTHER(v, b) false
+#else
+#define NOTARISED_ANOTHER(v, b) \
+  HAS(notarisedTwo[height[b]] | (notarisedOne[height[b]] & ~notarisers[b]), v)
+#endif
+#define MAY_FINALISE(v, b) \
+  (notarisers[b] != 0 && !NOTARISED_ANOTHER(v, b) && R15_FINALISE(v, b) && MAY_VOTE(v, b) && \
+    IS_QUORUM(notarisers[b], SET_OF(known[v], b)))
+
+inline finalise(v, b) {
+  printf("node %d finalises block %d\n", v, b);
+  finalisers[b] = finalisers[b] | BIT(v);
+  finalisedOne[height[b]] = finalisedOne[height[b]] | BIT(v);
+  firstUnsigned[v] = MAX(firstUnsigned[v], height[b] + 1);
+  countFinalisations()
+}
+
+/* ---- Abstentions (R13): ownAbstention.ts, and beginRest in rankedRounds.ts ---- */
+
+/* The node is in the round after p. A running abstention keeps its start and ends no sooner. */
+#define NEXT_FROM(v, p) \
+  (IS_SILENT(v, height[p] + 2) -> abstainsFrom[v] : MAX(height[p] + 1, firstUnsigned[v]))
+#define NEXT_UNTIL(v, p, until) (IS_SILENT(v, height[p] + 1) -> MAX(until, abstainsUntil[v]) : until)
+
+/*
+ * A node may answer a call for any round, which includes every stale call. An answer never
+ * becomes a goodbye, nor a goodbye an answer.
+ */
+#define MAY_ABSTAIN(v, p, until) \
+  ((v) != AUTHORITY && (until) > height[target[known[v]]] && \
+    (!IS_SILENT(v, height[p] + 1) || ((until) == GOODBYE) == (abstainsUntil[v] == GOODBYE)) && \
+    IS_PARENT(known[v], p))
+
+#define COVERS(from, until, round) \
+  ((from) <= (round) && (round) <= (until) && (round) + 1 <= LAST_VOTE_HEIGHT(from))
+
+inline abstain(v, p, until) {
+  j = NEXT_FROM(v, p);
+  abstainsUntil[v] = NEXT_UNTIL(v, p, until);
+  abstainsFrom[v] = j;
+  releaseNeeds[v] = 0;
+  if
+  :: until == GOODBYE ->
+    printf("node %d says goodbye from height %d\n", v, j);
+    goodbyes[j] = goodbyes[j] | BIT(v)
+  :: else ->
+    printf("node %d abstains from height %d until a checkpoint at %d\n", v, j, abstainsUntil[v]);
+    for (i : 1 .. HEIGHTS - 1) {
+      answers[i] = answers[i] | (COVERS(j, abstainsUntil[v], i) -> BIT(v) : 0)
+    }
+  fi;
+  skip
+}
+
+inline endAbstention(v) {
+  abstainsFrom[v] = 0;
+  abstainsUntil[v] = 0;
+  releaseNeeds[v] = 0
+}
+
+/* ---- Releases: receive in coordinator.ts and in ownAbstention.ts ---- */
+
+/* Only a reply to a request about the current goodbye counts, so older requests are left out. */
+#define MAY_RELEASE(v) (abstainsUntil[v] == GOODBYE && releaseNeeds[v] == 0 && !isUnstored)
+
+inline release(v) {
+  printf("the authority releases node %d\n", v);
+  released[v] = MAX(released[v], abstainsFrom[v]);
+#ifndef BUG_FORGETS_RELEASE
+  storedUpTo = MAX(storedUpTo, LAST_VOTE_HEIGHT(abstainsFrom[v]));
+#endif
+#ifdef BUG_RESUMES_EARLY
+  releaseNeeds[v] = 1
+#else
+  releaseNeeds[v] = 1 + height[target[known[AUTHORITY]]]
+#endif
+}
+
+#define MAY_RESUME(v) (releaseNeeds[v] != 0 && 1 + height[finalTip[known[v]]] >= releaseNeeds[v])
+
+inline resume(v) {
+  printf("node %d ends its abstention\n", v);
+  endAbstention(v)
+}
+
+/* ---- Checkpoints (R14): coordinator.ts, abstentionLedger.ts, recoveryMode.ts, anchors.ts ---- */
+
+/* Sets `abstainers` to every node that the authority's ledger could hold for this round. */
+hidden byte abstainers;
+inline collectAbstainers(round) {
+  abstainers = BIT(AUTHORITY) | BYZANTINE | answers[round];
+  for (i : 1 .. round) {
+    for (j : 1 .. NODES - 1) {
+      if
+      :: HAS(goodbyes[i], j) && COVERS(i, GOODBYE, round) &&
+          i > released[j] && LAST_VOTE_HEIGHT(i) > distrustsUpTo ->
+        abstainers = abstainers | BIT(j)
+      :: else
+      fi
+    }
+  }
+  skip
+}
+
+#if defined(BUG_FORCED_RESTART)
+#define IS_BLOCKED(set) true
+#elif PROVEN && !defined(BUG_CRASH_SAFE)
+#define IS_BLOCKED(set) (3 * (weight[abstainers & (set)] - (weight[set] - 1) / 3) >= weight[set])
+#else
+#define IS_BLOCKED(set) (3 * weight[abstainers & (set)] >= weight[set])
+#endif
+
+#ifdef BUG_CURRENT_SET_ONLY
+#define HAS_PROOF(p) IS_BLOCKED(SET_AT(known[AUTHORITY], p, height[p] + 1))
+#else
+#define HAS_PROOF(p) \
+  (IS_BLOCKED(SET_AT(known[AUTHORITY], p, height[p] + 1)) && \
+    IS_BLOCKED(SET_AT(known[AUTHORITY], p, height[p] + 2)))
+#endif
+
+/* The authority can end its own abstention at will, so only its start matters. */
+#ifdef BUG_OWN_ABSTENTION
+#define AUTHORITY_ABSTAINS(round) true
+#else
+#define AUTHORITY_ABSTAINS(round) (firstUnsigned[AUTHORITY] <= (round))
+#endif
+
+/* In the round after p, the authority may choose any descendant b, notarised or tentative. */
+#define MAY_RECOVER(p, b) \
+  (!isUnstored && published < CHECKPOINTS && (b) != (p) && EXTENDS(b, p) && \
+    AUTHORITY_ABSTAINS(height[p] + 1) && IS_OPEN(known[AUTHORITY], b) && \
+    IS_PARENT(known[AUTHORITY], p))
+
+inline publish() {
+  published++;
+  printf("the authority publishes checkpoint %d\n", published);
+  makeFinal(published, target[published]);
+  countFinalisations()
+}
+
+inline signCheckpoint(b, set) {
+  printf("the authority signs a checkpoint for block %d and set %d\n", b, set);
+  target[published + 1] = b;
+  members[published + 1] = set;
+  isUnstored = true;
+#ifdef BUG_PUBLISHES_UNSTORED
+  publish()
+#endif
+}
+
+/* The authority's later votes wait behind this write, so the checkpoint takes effect here. */
+inline storeCheckpoint() {
+  isUnstored = false;
+#ifndef BUG_PUBLISHES_UNSTORED
+  publish();
+#endif
+  known[AUTHORITY] = published
+}
+
+inline restartAuthority() {
+  printf("the authority restarts\n");
+  if
+  :: isUnstored && published < CHECKPOINTS -> target[published + 1] = 0; members[published + 1] = 0
+  :: else
+  fi;
+  isUnstored = false;
+  for (i : 0 .. NODES - 1) { released[i] = 0 }
+  distrustsUpTo = storedUpTo
+}
+
+#define MAY_LEARN(v, k) ((v) != AUTHORITY && known[v] < (k) && (k) <= published)
+
+inline learn(v, k) {
+  printf("node %d learns checkpoint %d\n", v, k);
+  known[v] = k;
+  if
+  :: height[target[k]] >= abstainsUntil[v] -> endAbstention(v)
+  :: else
+  fi
+}

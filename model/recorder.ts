@@ -1,0 +1,133 @@
+/** Records what the real nodes of a simulated room do, as events of conformance.pml. */
+import { toHex } from '../src/core/bytes'
+import type { BlockEntry } from '../src/core/chain/blockTree'
+import { decode } from '../src/core/codec'
+import { GOODBYE } from '../src/core/consensus/rest'
+import { restOfText } from '../src/core/consensus/restRow'
+import type { VoteRow } from '../src/core/consensus/voteGuard'
+import { ReanchorPayload, REST_OVER } from '../src/core/schema'
+import { TX_REANCHOR } from '../src/core/state/transactions'
+import type { ValidatorSet } from '../src/core/state/worldState'
+import type { CoreEvent } from '../src/node/messages'
+import type { defaultRoom } from '../src/sim/testing/defaultRoom'
+import { maskOf } from './parameters'
+import type { Block, Network, NodeSet } from './parameters'
+
+export type Room = ReturnType<typeof defaultRoom>
+export type EventKind = 'NOTARISE' | 'FINALISE' | 'FINAL' | 'ABSTAIN' | 'RELEASE' | 'RESUME' | 'CHECKPOINT' | 'LEARN' | 'RESTART'
+export type TraceEvent = readonly [kind: EventKind, node: number, first: number | 'GOODBYE', second: number | 'GOODBYE']
+
+export interface Trace {
+  network: Network
+  events: readonly TraceEvent[]
+}
+
+const AUTHORITY = 0
+/** The model keeps block numbers in a byte, and its loops count one past the last. */
+const MAX_BLOCKS = 254
+
+/** Attach it before any time passes. Crashes must keep all writes, since a row counts when it is handed to the store. */
+export class Recorder {
+  readonly #events: TraceEvent[] = []
+  readonly #blocks: Block[] = []
+  /** Block numbers by hash. */
+  readonly #numbers = new Map<string, number>()
+  /** The hash that each checkpoint names. */
+  readonly #checkpoints: string[] = []
+  /** The first height of each goodbye that the authority has not released yet, by node. */
+  readonly #goodbyes = new Map<number, number>()
+  readonly #keys: string[]
+  readonly #initialSet: NodeSet
+
+  constructor(readonly room: Room) {
+    const { sim, observer } = room
+    const { final } = room.core(AUTHORITY).tree
+    this.#keys = sim.nodes.map(({ signer }) => toHex(signer.publicKey))
+    this.#numbers.set(final.hash, 0)
+    this.#initialSet = this.#nodesOf(final.state!.sets[0]!)
+    observer.event = (node, event) => this.#onEvent(node, event)
+    observer.sent = ({ from, message }) => {
+      const { decoded } = message.reading
+      if (from !== AUTHORITY || !decoded.ok || decoded.value.kind !== 'rest') return
+      const { what, about, height } = decoded.value.value
+      const node = this.#keys.indexOf(toHex(about))
+      if (what !== REST_OVER || this.#goodbyes.get(node) !== height) return
+      this.#goodbyes.delete(node)
+      this.#events.push(['RELEASE', node, 0, 0])
+    }
+    // Votes are recorded in the order of their rows, because they are published a write later.
+    for (const { index, store } of sim.nodes) {
+      const castVote = store.castVote.bind(store)
+      store.castVote = (row, ...others) => {
+        const written = castVote(row, ...others)
+        if (written.outcome.ok) this.#onRow(index, row)
+        return written
+      }
+    }
+  }
+
+  restartAuthority(downMs: number): void {
+    this.room.sim.crash(AUTHORITY, downMs, 'kept')
+    this.#events.push(['RESTART', AUTHORITY, 0, 0])
+  }
+
+  get trace(): Trace {
+    const authority = this.room.core(AUTHORITY)
+    const { epochLength, lookahead } = authority.genesis
+    const network: Network = {
+      weights: this.#keys.map(() => 1),
+      mode: authority.recoveryMode === 'proven' ? 'proven' : 'crash-safe',
+      epochLength,
+      lookahead,
+      initialSets: [this.#initialSet],
+      blocks: this.#blocks,
+      checkpoints: this.#checkpoints.length
+    }
+    return { network, events: this.#events }
+  }
+
+  #onRow(node: number, { kind, hash }: VoteRow): void {
+    if (kind === 'notarise' || kind === 'finalise') {
+      const event = [kind === 'notarise' ? 'NOTARISE' : 'FINALISE', node, this.#numberOf(hash), 0] as const
+      // A node repeats its votes after a checkpoint, which promises nothing new.
+      if (!this.#events.some(earlier => earlier.join() === event.join())) this.#events.push(event)
+    }
+    // The model derives the authority's own abstention from its votes.
+    if (kind !== 'rest' || node === AUTHORITY) return
+    const { from, until } = restOfText(hash)
+    if (until === GOODBYE) this.#goodbyes.set(node, from)
+    this.#events.push(until === 0 ? ['RESUME', node, 0, 0] : ['ABSTAIN', node, from, until === GOODBYE ? 'GOODBYE' : until])
+  }
+
+  #onEvent(node: number, event: CoreEvent): void {
+    const { tree, rounds } = this.room.core(node)
+    if (event.kind === 'proposed') this.#addBlock(tree.get(event.hash)!)
+    if (event.kind === 'final') this.#events.push(['FINAL', node, this.#numberOf(event.hash), 0])
+    if (event.kind !== 'anchored') return
+    if (node === AUTHORITY) {
+      this.#checkpoints.push(event.hash)
+      this.#events.push(['CHECKPOINT', node, this.#numberOf(event.hash), maskOf(this.#nodesOf(rounds.setAt(event.height + 1)!))])
+    } else {
+      this.#events.push(['LEARN', node, this.#checkpoints.indexOf(event.hash) + 1, 0])
+    }
+  }
+
+  #addBlock({ hash, parent, transactions, state }: BlockEntry): void {
+    if (this.#blocks.length === MAX_BLOCKS) throw new Error(`The run has more than ${MAX_BLOCKS} blocks, which the model cannot hold. Shorten it.`)
+    const carried = transactions!.find(({ kind }) => kind === TX_REANCHOR)
+    const payload = carried && decode(ReanchorPayload, carried.payload)
+    const carries = payload?.ok === true ? this.#checkpoints.indexOf(toHex(payload.value.hash)) + 1 : 0
+    this.#blocks.push({ parent: this.#numberOf(parent), carries, elects: this.#nodesOf(state!.sets.at(-1)!) })
+    this.#numbers.set(hash, this.#blocks.length)
+  }
+
+  #numberOf(hash: string): number {
+    const number = this.#numbers.get(hash)
+    if (number === undefined) throw new Error(`Block ${hash} appears in the trace, but no node reported proposing it.`)
+    return number
+  }
+
+  #nodesOf({ weights }: ValidatorSet): NodeSet {
+    return [...weights.keys()].map(key => this.#keys.indexOf(key))
+  }
+}

@@ -1,0 +1,113 @@
+/*
+ * Takes the steps of protocol.pml in every order. check.ts generates parameters.h and setup.h from
+ * an entry of configurations.ts. There is one process for each combination of a step's arguments.
+ */
+#include "parameters.h"
+#include "protocol.pml"
+
+#define NODE (id % HONEST_NODES)
+#define BLOCK (id / HONEST_NODES)
+#define IS_RUNNING (NODE != AUTHORITY || !isUnstored)
+
+/* A first abstention that starts after the last recovery round would only remove steps. */
+#define IS_USEFUL(until) \
+  ((abstainsUntil[NODE] != 0 || NEXT_FROM(NODE, BLOCK) <= LAST_RECOVERY_ROUND) && \
+    (NEXT_FROM(NODE, BLOCK) != abstainsFrom[NODE] || \
+      NEXT_UNTIL(NODE, BLOCK, until) != abstainsUntil[NODE]))
+#define ABSTAIN(until) \
+  d_step { \
+    published < CHECKPOINTS && (until != GOODBYE || HAS(LEAVERS, NODE)) && \
+    MAY_ABSTAIN(NODE, BLOCK, until) && IS_USEFUL(until) -> \
+    abstain(NODE, BLOCK, until) \
+  }
+
+/* Nothing reads these variables after the last checkpoint, and clearing them merges states. */
+inline clearLedger() {
+  if
+  :: published == CHECKPOINTS ->
+    for (i : 0 .. HEIGHTS - 1) { answers[i] = 0; goodbyes[i] = 0 }
+    for (i : 0 .. NODES - 1) { released[i] = 0 }
+    storedUpTo = 0;
+    distrustsUpTo = 0
+  :: else
+  fi
+}
+
+proctype NodeAndBlock(byte id) {
+  do
+  :: d_step { IS_RUNNING && MAY_NOTARISE(NODE, BLOCK) -> notarise(NODE, BLOCK) }
+  :: d_step { IS_RUNNING && MAY_FINALISE(NODE, BLOCK) -> finalise(NODE, BLOCK) }
+#if CHECKPOINTS > 0
+  :: ABSTAIN(1)
+#endif
+#if LAST_RECOVERY_ROUND > 1
+  :: ABSTAIN(2)
+#endif
+#if LEAVERS
+  :: ABSTAIN(GOODBYE)
+#endif
+  od
+}
+
+proctype Node(byte id) {
+  do
+  :: d_step { MAY_LEARN(id, 1) -> learn(id, 1) }
+#if CHECKPOINTS > 1
+  :: d_step { MAY_LEARN(id, 2) -> learn(id, 2) }
+#endif
+#if LEAVERS
+  :: d_step { MAY_RELEASE(id) -> release(id); clearLedger() }
+  :: d_step { MAY_RESUME(id) -> resume(id) }
+#endif
+  od
+}
+
+/* Without restarts, nothing can observe the time between signing and storing a checkpoint. */
+inline recover(p, b, set) {
+  collectAbstainers(height[p] + 1);
+  if
+  :: HAS_PROOF(p) ->
+    signCheckpoint(b, set);
+#if !RESTARTS
+    storeCheckpoint();
+    clearLedger()
+#endif
+  :: else
+  fi
+}
+
+proctype Recovery(byte p, b, set) {
+  do
+  :: d_step { MAY_RECOVER(p, b) -> recover(p, b, set) }
+  od
+}
+
+proctype AuthorityDisk() {
+  do
+  :: d_step { isUnstored -> storeCheckpoint(); clearLedger() }
+  :: d_step { restartAuthority() }
+  od
+}
+
+inline allowCheckpoints(set) {
+  for (m : 0 .. BLOCKS - 1) {
+    for (n : 1 .. BLOCKS - 1) {
+      if
+      :: height[m] < LAST_RECOVERY_ROUND && n != m && EXTENDS(n, m) -> run Recovery(m, n, set)
+      :: else
+      fi
+    }
+  }
+}
+
+init {
+  byte m, n;
+  atomic {
+#include "setup.h"
+    for (n : 0 .. HONEST_NODES * BLOCKS - 1) { run NodeAndBlock(n) }
+    for (n : 1 .. HONEST_NODES - 1) { run Node(n) }
+#if RESTARTS
+    run AuthorityDisk()
+#endif
+  }
+}

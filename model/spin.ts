@@ -1,0 +1,71 @@
+/** Runs spin in a folder of its own under .cache/model, which stays there for replays. */
+import { spawnSync } from 'node:child_process'
+import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { root } from '../scripts/lib/stages.mjs'
+import type { Bug, Configuration } from './configurations'
+import { maskOf, parametersHeader, setupHeader } from './parameters'
+import type { Trace } from './recorder'
+
+/** Ends a search that has outgrown its configuration, in megabytes. */
+const MEMORY_LIMIT_MB = 1024
+/** A search for assertion failures that stores every state in full. */
+const COMPILER_FLAGS = ['-w', '-DSAFETY', '-DNOREDUCE', '-DNOFAIR', '-DNOCOMP', `-DMEMLIM=${MEMORY_LIMIT_MB}`]
+/** Holds the steps that spin prints for the longest trace. */
+const MAX_OUTPUT_BYTES = 16 * 1024 * 1024
+
+export interface Verdict {
+  result: 'safe' | 'fork' | 'accepted' | 'rejected' | 'error'
+  detail: string
+}
+
+export const folderOf = (name: string): string => join('.cache', 'model', name)
+
+/** @returns a function that runs a command in the new folder and returns its output */
+function prepare(name: string, main: string, headers: Record<string, string>): (command: string, ...args: string[]) => string {
+  const cwd = join(root, folderOf(name))
+  rmSync(cwd, { recursive: true, force: true })
+  mkdirSync(cwd, { recursive: true })
+  for (const file of ['protocol.pml', main]) copyFileSync(join(root, 'model', file), join(cwd, file))
+  for (const [file, text] of Object.entries(headers)) writeFileSync(join(cwd, file), text)
+  return (command, ...args) => {
+    const { error, stdout, stderr } = spawnSync(command, args, { cwd, encoding: 'utf8', maxBuffer: MAX_OUTPUT_BYTES })
+    return error === undefined ? stdout + stderr : `${error.message}\n`
+  }
+}
+
+/** Visits every reachable state, or stops at the first fork. */
+export function search(name: string, configuration: Configuration, bug?: Bug): Verdict {
+  const { lastRecoveryRound, leavers = [], restarts = false, newSets } = configuration
+  const switches = { LAST_RECOVERY_ROUND: lastRecoveryRound, LEAVERS: maskOf(leavers), RESTARTS: Number(restarts), ...(bug && { [bug]: 1 }) }
+  const run = prepare(name, 'search.pml', {
+    'parameters.h': parametersHeader(configuration, switches),
+    'setup.h': setupHeader(configuration) + newSets.map(set => `allowCheckpoints(${maskOf(set)});\n`).join('')
+  })
+  const output = [
+    run('spin', '-a', 'search.pml'),
+    // Optimising takes longer than finding a fork does.
+    run('gcc', ...(bug === undefined ? ['-O1', '-DNOBOUNDCHECK'] : []), ...COMPILER_FLAGS, '-o', 'pan', 'pan.c'),
+    // A state without a further step is no error (-E), and unused steps are not listed (-n).
+    run('./pan', '-E', '-n', '-w22')
+  ].join('')
+  const states = /(\d+) states, stored/.exec(output)?.[1]
+  const fork = output.includes('assertion violated') ? /FORK: (.*)/.exec(run('spin', '-t', 'search.pml'))?.[1] : undefined
+  if (fork !== undefined) return { result: 'fork', detail: fork }
+  const isComplete = states !== undefined && output.includes('errors: 0') && !/not completed|too small|MEMLIM bound/.test(output)
+  return isComplete ? { result: 'safe', detail: `${Number(states).toLocaleString('en')} states` } : { result: 'error', detail: output }
+}
+
+/** The trace leaves no choice, so spin's interpreter follows it without a search. */
+export function follow(name: string, { network, events }: Trace): Verdict {
+  const run = prepare(name, 'conformance.pml', {
+    'parameters.h': parametersHeader(network),
+    'setup.h': setupHeader(network),
+    'events.h': events.map(event => `events ! ${event.join(', ')};\n`).join('')
+  })
+  const output = run('spin', '-B', 'conformance.pml')
+  const rejected = /REJECTED: (.*)/.exec(output)?.[1]
+  if (rejected !== undefined) return { result: 'rejected', detail: rejected }
+  const isAccepted = output.includes('ACCEPTED') && !output.includes('Error')
+  return isAccepted ? { result: 'accepted', detail: `${events.length} events` } : { result: 'error', detail: output }
+}

@@ -1,0 +1,80 @@
+/** The simulator runs that are checked against the model, and the corruptions that it must reject. */
+import type { Scenario } from '../src/sim/scenario'
+import { defaultRoom, range } from '../src/sim/testing/defaultRoom'
+import { Recorder } from './recorder'
+import type { EventKind, Room, Trace, TraceEvent } from './recorder'
+
+export interface TraceScenario {
+  name: string
+  nodes: number
+  changes?: Partial<Scenario>
+  /** Starts when every node validates. */
+  play: (room: Room, recorder: Recorder) => void
+  /** Events without which the run has missed its purpose. */
+  expects: readonly EventKind[]
+  corruptions?: readonly Corruption[]
+}
+
+interface Corruption {
+  name: string
+  apply: (events: readonly TraceEvent[]) => readonly TraceEvent[]
+  rejectedAt: EventKind
+}
+
+/** Newcomers register and reach their first epoch as validators within this time. */
+const JOIN_SECONDS = 24
+
+const without = (kind: EventKind) => (events: readonly TraceEvent[]) => events.filter(event => event[0] !== kind)
+
+export const TRACE_SCENARIOS: readonly TraceScenario[] = [
+  {
+    name: 'partition',
+    nodes: 6,
+    play({ sim, pass }) {
+      const cut = sim.split([3, 4, 5])
+      pass(16)
+      sim.heal(cut)
+      pass(12)
+    },
+    expects: ['ABSTAIN', 'CHECKPOINT', 'LEARN'],
+    corruptions: [
+      { name: 'no-abstentions', apply: without('ABSTAIN'), rejectedAt: 'CHECKPOINT' },
+      { name: 'no-finalisations', apply: without('FINALISE'), rejectedAt: 'FINAL' }
+    ]
+  },
+  {
+    name: 'goodbye-and-restart',
+    nodes: 4,
+    play(room, recorder) {
+      room.leave([1], 300)
+      room.pass(4)
+      recorder.restartAuthority(1000)
+      room.pass(10)
+      room.leave([2, 3])
+      room.pass(14)
+    },
+    expects: ['RELEASE', 'RESUME', 'RESTART', 'CHECKPOINT'],
+    corruptions: [{ name: 'no-release', apply: without('RELEASE'), rejectedAt: 'RESUME' }]
+  },
+  {
+    name: 'proven-recovery',
+    nodes: 6,
+    changes: { recovery: 'proven' },
+    play(room) {
+      for (const node of [4, 5]) room.sim.crash(node, null, 'kept')
+      room.pass(18)
+      room.leave([2, 3])
+      room.pass(14)
+    },
+    expects: ['ABSTAIN', 'CHECKPOINT', 'LEARN']
+  }
+]
+
+export function record({ nodes, changes, play }: TraceScenario): Trace {
+  const room = defaultRoom(nodes, changes)
+  const recorder = new Recorder(room)
+  room.join(range(1, nodes - 1))
+  room.pass(JOIN_SECONDS)
+  play(room, recorder)
+  return recorder.trace
+}
