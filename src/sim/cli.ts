@@ -398,7 +398,7 @@ for (const { name: family, mode, seed } of families.flatMap(each => Array.from({
     continue
   }
   say(run, result)
-  heights += finalHeight
+  heights += rooms.at(-1)?.finalHeight ?? finalHeight
   messages += sent
   if (result.failures.length === 0) continue
   if (result.failures.every(({ invariant }) => invariant.startsWith('L'))) stalls++
