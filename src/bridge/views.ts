@@ -93,6 +93,8 @@ export interface Status {
    * Null: nothing is known of that.
    */
   parted: 'chain' | 'rules' | null
+  /** Linked peers that report a final history that conflicts with this node's. Live nodes only. */
+  conflictingPeers?: number
   version: string
   /** Milliseconds since 1970 of the node's clock when this was taken. */
   at: number

@@ -21,6 +21,7 @@ import { LiveNode } from './live/liveNode'
 import type { LiveOptions } from './live/liveNode'
 import type { CoreEvent, Effect, Input, Intent, SharedEffect } from './messages'
 import type { NodeCore } from './nodeCore'
+import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from './peers/conflicts'
 import { isRefusal } from './peers/ingress'
 import { handOver } from './peers/questions'
 import { serveRange } from './peers/serveRange'
@@ -41,7 +42,8 @@ import { askerOf, readWish } from './wishes/table'
 /** How long whoever leaves waits for somebody who has heard it. */
 const GOODBYE_MS = 2000
 const PARTED = {
-  chain: 'The room has gone on without this node: the authority holds other blocks for final than this one.',
+  chain: CONFLICT_WITH_AUTHORITY,
+  peer: CONFLICT_WITH_PEER,
   rules: 'The room has taken rules that this program does not know. Reload the page, or start a newer version.'
 }
 const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no place for plots of its own; it keeps a small one in memory.' }
@@ -258,7 +260,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   status(): Status {
     const status = statusView(this.#core, { ...this.surroundings, role: this.#role, storeSound: this.keeper.sound }, this.timers.now())
-    return { ...status, parted: this.#whereabouts.parted }
+    const { parted, conflictingPeers } = this.#whereabouts
+    return { ...status, parted, conflictingPeers }
   }
 
   mining(): MiningStatus {

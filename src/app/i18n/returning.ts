@@ -4,7 +4,7 @@ import { byteSize } from '../logic/format'
 export const returningText = {
   chain: {
     heading: 'The room has gone on without you',
-    text: 'While this tab was cut off, other blocks became final there than here. Come back with one tap: you stay who you are, and the room’s chain takes the place of yours.',
+    text: 'The room’s authority has finalised other blocks than this tab, usually because its operator forced a restart without you. If you rejoin, you keep your key and the room’s history replaces yours: transfers made only in yours are undone.',
     do: 'Join the room again'
   },
   room: {

@@ -38,6 +38,9 @@ const MAX_FAILURES = 4
 /** Snapshots that are tried one after another: peers move on to newer ones while this node fetches. */
 const MAX_TARGETS = 16
 
+/** The reason given for a state header whose validator set contradicts the trusted one. */
+export const DIFFERENT_SET = 'state header: different-set'
+
 export type Ask =
   | { kind: 'manifest'; peer: string; above: number }
   | { kind: 'stateHeader'; peer: string; query: HeaderQuery }
@@ -90,6 +93,7 @@ export class SnapshotSync {
   /** The snapshot that a peer has shown, while its header is being linked. */
   #shown: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; way: HeaderSync } | null = null
   #target: Target | null = null
+  #source: string | null = null
   #targets = 0
   #assembly: StateAssembly | null = null
   #fresh: { root: string; bytes: Uint8Array }[] = []
@@ -120,6 +124,11 @@ export class SnapshotSync {
       bytes: assembly?.bytes ?? 0,
       peers: [...this.#peers.values()].filter(({ out }) => !out).length
     }
+  }
+
+  /** The peer that has shown the snapshot that is being fetched. */
+  get source(): string | null {
+    return this.#source
   }
 
   /** Who can be asked now, the best first. Who lied is remembered for as long as it is linked. */
@@ -297,6 +306,7 @@ export class SnapshotSync {
     if (this.#assembly !== null) assembly.inherit(this.#assembly)
     this.#assembly = assembly
     this.#target = { header, block, steps }
+    this.#source = peer
     this.#targets++
     this.#shown = null
     this.#phase = 'stored'

@@ -127,7 +127,7 @@ export class Account {
       // Nobody's fault: its disk may be a little behind, or has let go of them.
       if (blocks.length < count || this.#used !== used) return
       if (leadTo(this.desk.network.networkId, used.until.hash, blocks)) this.#tell(used.transactions, blocks)
-      else this.desk.accuse(peer, 'other-block')
+      else this.desk.doubt(peer, 'other-block')
     })
   }
 

@@ -39,6 +39,8 @@ const CONFIG_PATH = ['blocks', 'config', 'active']
  * Questions for the newest head between two looks at the whole registry, for names and for "nobody of that key".
  */
 const REGISTRY_INTERVALS = 8
+/** Polls between two that go to the authority, whose history decides whether this node has parted. */
+const AUTHORITY_INTERVALS = 8
 /** Between two questions for the newest head, ms, however slow the room is: nobody tells a light node that a block has come, or that the pace has changed. */
 const LONGEST_WAIT_MS = 60_000
 /** Until a peer is looked for again, after a failure or where none is there. */
@@ -80,6 +82,7 @@ export class LightCore {
   /** Strangers that were greeted again, so that each has its turn. */
   #greeted = 0
   #registryAt = 0
+  #pollsSinceAuthority = 0
   /** Peers refuse to show the whole registry in one piece. */
   #registryTooLarge = false
 
@@ -239,7 +242,7 @@ export class LightCore {
    */
   #poll(now: number): void {
     if (now < this.#pollAt) return
-    const peer = this.#desk.nextFull()
+    const peer = this.#nextSource()
     this.#pollAt = now + (peer === null ? RETRY_MS : this.#waitMs)
     // A hello may have been lost, or there was no room for it.
     const strangers = this.peers.strangers()
@@ -257,6 +260,14 @@ export class LightCore {
       else if (found.code === 'unknown-agent') this.account.noteNobody()
     }
     this.#lookUps.begin({ subject: { kind: 'agent', key: this.publicKey }, done }, now, peer)
+  }
+
+  #nextSource(): PeerId | null {
+    const { authority } = this.#desk
+    const isDue = authority !== null && !this.belief.isParted && ++this.#pollsSinceAuthority > AUTHORITY_INTERVALS
+    const peer = isDue ? authority : this.#desk.nextFull()
+    if (peer === authority) this.#pollsSinceAuthority = 0
+    return peer
   }
 
   #lookAround(now: number, peer: PeerId): void {

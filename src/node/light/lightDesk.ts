@@ -2,6 +2,7 @@
  * What the parts of a light node share: its key, its peers, and the tray into which each lays what
  * it wants done.
  */
+import { hexOf } from '../../core/bytes'
 import { lightNetwork } from '../../core/light/stateHeader'
 import type { LightNetwork } from '../../core/light/stateHeader'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -11,6 +12,7 @@ import type { MessageOf } from '../../core/wire'
 import type { ReplyName, ReplyTo, RequestName, SharedEffect } from '../messages'
 import { Outbox } from '../outbox'
 import type { Asked } from '../outbox'
+import { historiesCanConflict } from '../peers/conflicts'
 import { PeerBook } from '../peers/peerBook'
 import type { PeerId } from '../ports'
 import type { LightEffect, LightEvent } from './messages'
@@ -49,14 +51,28 @@ export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Questi
     this.penalise(peer, code)
   }
 
-  /** A peer that keeps blocks, in turn; null while none has said so. */
+  /** This peer's answer does not fit the trusted chain. That is no lie if histories can conflict. */
+  doubt(peer: PeerId, code: string): void {
+    if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
+    else this.accuse(peer, code)
+  }
+
+  /** The link to the room's authority, if there is one. */
+  get authority(): PeerId | null {
+    return this.network.authority === null ? null : this.peers.linkTo(hexOf(this.network.authority))
+  }
+
+  /** The next peer that keeps blocks, preferably on this node's history; null if there is none. */
   nextFull(): PeerId | null {
     const all = this.peers.all()
-    const full = new Set(all.flatMap(({ peer, light, publicKey }) => (light || publicKey === null ? [] : [peer])))
+    const greeted = all.filter(({ light, publicKey }) => !light && publicKey !== null)
+    const agreeing = greeted.filter(({ conflicts }) => !conflicts)
+    const full = new Set((agreeing.length > 0 ? agreeing : greeted).map(({ peer }) => peer))
     for (let i = 0; i < all.length; i++) {
       const peer = this.peers.next()
       if (peer !== null && full.has(peer)) return peer
     }
-    return null
+    // The peers that agree may all be waiting out a failure, while the others took the turns.
+    return agreeing.length < greeted.length ? [...full][0]! : null
   }
 }

@@ -20,6 +20,7 @@ import type { KeptChain } from '../disk/keptChain'
 import { LiveNode } from '../live/liveNode'
 import type { LiveOptions } from '../live/liveNode'
 import type { Intent, SharedEffect } from '../messages'
+import { CONFLICT_WITH_AUTHORITY, CONFLICT_WITH_PEER } from '../peers/conflicts'
 import { EMPTY_BATCH } from '../ports'
 import type { Verdict } from '../ports'
 import { blockCheck, witnessRequest } from '../views/checkView'
@@ -151,6 +152,13 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         return this.say(
           'error',
           `Two certificates for #${event.height} contradict each other: more than a third of the validators lied. This tab believes nobody any more.`
+        )
+      case 'conflict':
+        return this.say('warning', event.isAuthority ? CONFLICT_WITH_AUTHORITY : CONFLICT_WITH_PEER)
+      case 'ancestry-unproved':
+        return this.say(
+          'sync',
+          `Peers have pruned block #${event.height}, so this tab could not check that the newest final block descends from it. It relies on the signatures.`
         )
       case 'broken':
         return this.say(

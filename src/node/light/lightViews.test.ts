@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { toHex } from '../../core/bytes'
 import { createNodeFast } from '../../platform/crypto/nodeFast'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -20,6 +21,7 @@ it('a phone says since when nothing becomes final, and how many of the votes are
     for (let i = 0; i < 30; i++) {
       seat.run(1000)
       if (linked.length === 4) expect(status().stalledSince).toBeNull()
+      if (linked.length === 4) expect(status().paused).toBeNull()
     }
   }
   halfMinute()
@@ -30,4 +32,7 @@ it('a phone says since when nothing becomes final, and how many of the votes are
   seat.give({ type: 'links', peers: linked.map(String) })
   halfMinute()
   expect(status()).toMatchObject({ stalledSince: seat.core.head.timestamp, reasonCode: 'light', quorum: { present: 2, needed: 3 } })
+  const gone = [0, 1].map(node => toHex(table.cores[node]!.publicKey))
+  expect(status().paused).toMatchObject({ since: seat.core.head.timestamp, newcomers: 0 })
+  expect(new Set(status().paused!.missing.map(({ publicKey }) => publicKey))).toEqual(new Set(gone))
 })

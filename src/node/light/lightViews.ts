@@ -1,12 +1,12 @@
 /** What a person may see of a light node: the slices of a full one, as far as a node without blocks and state has them. */
-import { equalBytes, toHex } from '../../core/bytes'
+import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import { FAMILIES } from '../../core/families/registry'
 import { nameFromBytes } from '../../core/names'
 import { agentIdOf, blockHash } from '../../core/signing'
 import { quorumWeight } from '../../core/state/worldState'
 import { weightIn } from '../../core/light/stateHeader'
 import type { AgentRecord } from '../../core/schema'
-import type { AgentView, BlockView, ChainView, Status } from '../../bridge/views'
+import type { AgentView, BlockView, ChainView, PauseView, Status } from '../../bridge/views'
 import { agentView, FAMILY_VIEWS, modeName, roomOf } from '../views/views'
 import type { Surroundings } from '../views/views'
 import { reasonOf } from '../views/reasons'
@@ -63,17 +63,35 @@ export function lightStatus(core: LightCore, around: Omit<Surroundings, 'storeSo
     peers: around.peers,
     eligible: false,
     syncing: null,
-    parted: null,
+    parted: core.belief.isParted ? 'chain' : null,
+    conflictingPeers: core.peers.all().filter(({ conflicts }) => conflicts).length,
     ...reasonFor(core, around.peers.length),
     validator: set.weights.has(toHex(core.publicKey)),
     seat: { registeredAt: core.own?.record?.registeredAt ?? null, votesFrom: null, members: set.weights.size, membersNeeded: genesis.minCommittee },
     quorum: { validators: set.weights.size, weight: set.total, present: presentWeight(core, around.peers.length), needed: quorumWeight(set.total) },
     stalledSince: core.stalledSince,
-    paused: null,
+    paused: lightPause(core, around.peers.length),
     mempool: core.account.waiting.length,
     version: around.version,
     at: now,
     roomAheadMs: core.roomAheadMs
+  }
+}
+
+/**
+ * A light node hears no votes, so it reports a pause when its wait for a final block is overdue.
+ * It can name the missing validators only while it is linked to every peer in the room.
+ */
+function lightPause(core: LightCore, links: number): PauseView | null {
+  const since = core.stalledSince
+  const peers = core.peers.all()
+  const hasSource = peers.some(({ light, key, conflicts }) => !light && key !== null && !conflicts)
+  if (since === null || !hasSource || core.belief.isParted) return null
+  const missing = links < FULL_LINKS ? [...core.head.sets[0]!.weights.keys()].filter(voter => core.peers.linkTo(voter) === null) : []
+  return {
+    since,
+    missing: missing.map(publicKey => ({ publicKey, name: lightNameOf(core, fromHex(publicKey)!) })),
+    newcomers: core.registry === null ? 0 : peers.filter(({ key }) => key !== null && recordOf(core, key) === null).length
   }
 }
 

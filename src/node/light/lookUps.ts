@@ -3,21 +3,27 @@
  * What its header rests on is fetched first where that is missing. A wrong answer costs the peer
  * its place and this node one round trip.
  */
-import { utf8 } from '../../core/bytes'
+import { equalBytes, utf8 } from '../../core/bytes'
 import type { ChainRules } from '../../core/chain/execute'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
 import type { StateHeader } from '../../core/light/schema'
 import { MAX_REQUESTS } from '../../core/limits'
 import { judgeBlockWitness, openBlockWitness } from '../../core/proof/blockWitness'
-import type { ProofReply } from '../../core/proof/schema'
+import { isRecent } from '../../core/proof/prove'
+import type { ProofReply, StateProof } from '../../core/proof/schema'
 import { formatSubject } from '../../core/proof/subject'
 import type { Subject } from '../../core/proof/subject'
 import { openProof } from '../../core/proof/verify'
-import type { PackedWitnessReply, WitnessReply, WitnessRequest } from '../../core/proof/witnessSchema'
+import type { Shown } from '../../core/proof/verify'
+import type { BlockWitness, PackedWitnessReply, WitnessReply, WitnessRequest } from '../../core/proof/witnessSchema'
 import { fail, ok } from '../../core/result'
 import type { Failure, Result } from '../../core/result'
+import type { BlockRecord } from '../../core/schema'
+import { blockHash } from '../../core/signing'
 import { unpackWitness } from '../../core/state/packedWitness'
+import { historiesCanConflict } from '../peers/conflicts'
 import type { PeerId } from '../ports'
+import { LINK_FAILURES } from './belief'
 import type { Belief } from './belief'
 import type { LightDesk } from './lightDesk'
 import type { CheckedBlock, LookedUp } from './messages'
@@ -31,6 +37,8 @@ const MAX_ATTEMPTS = 3
 const MAX_ARCHIVE_ATTEMPTS = 16
 /** What a peer says that has let go of a block. */
 const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
+/** Reasons to refuse a header that say nothing against the peer that sent it. */
+const NOBODYS_FAULT: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
 /** Look-ups that wait for a peer: more than a person starts. */
 const MAX_WAITING = 16
 /** How long a look-up waits for a peer that keeps blocks, and for something to believe. */
@@ -50,6 +58,7 @@ function noAnswer(code: Uint8Array): Failure {
 
 export class LookUps {
   readonly #waiting: LookUp[] = []
+  #isComparing = false
 
   constructor(
     readonly desk: LightDesk,
@@ -126,18 +135,40 @@ export class LookUps {
   }
 
   /**
-   * Is the header of this answer trusted now? If not, what is missing is fetched first, or another
-   * peer is asked.
+   * Calls `use` once the header of this answer is trusted. What is missing for that is fetched
+   * first, or another peer is asked.
    */
-  #believed(lookUp: LookUp, from: PeerId, header: StateHeader): boolean {
-    const refused = this.belief.believe(header)
-    if (refused === null) return true
-    if (refused.code === 'not-linked' && lookUp.attempts <= MAX_ATTEMPTS) {
+  #whenBelieved(lookUp: LookUp, from: PeerId, header: StateHeader, use: () => void): void {
+    const { belief } = this
+    const refused = belief.believe(header, from)
+    if (refused === null) return use()
+    const needsAncestry = refused.code === 'ancestry-unknown'
+    if ((needsAncestry || refused.code === 'not-linked') && lookUp.attempts <= MAX_ATTEMPTS) {
       lookUp.attempts++
-      this.belief.follow(from, failure => (failure === null ? this.#ask(lookUp, from) : this.#again(lookUp, failure)))
-    } else if (refused.code === 'not-later' || refused.code === 'fork') this.#again(lookUp, refused)
-    else this.#blame(from, lookUp, refused)
-    return false
+      return belief.follow(from, failure => {
+        if (failure !== null) this.#again(lookUp, failure)
+        // The peer has proved its history up to the new head, and this header is part of it.
+        else if (needsAncestry && header.header.height <= belief.trail.head.height && belief.accept(header) === null) use()
+        else this.#ask(lookUp, from)
+      })
+    }
+    if (refused.code === 'not-later') this.#compareOlder(from, header, lookUp.since)
+    if (LINK_FAILURES.has(refused.code)) this.desk.doubt(from, refused.code)
+    else if (!NOBODYS_FAULT.has(refused.code)) this.desk.accuse(from, refused.code)
+    this.#again(lookUp, refused)
+  }
+
+  /** A peer that is behind may be on another history: looks up the trusted block at its height. */
+  #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
+    const { belief, desk } = this
+    if (this.#isComparing || !historiesCanConflict(desk.genesis)) return
+    if (peer !== desk.authority && !isRecent(header.height, belief.trail.head.height)) return
+    this.#isComparing = true
+    const done = (found: Result<LookedUp>): void => {
+      this.#isComparing = false
+      if (found.ok && !equalBytes((found.value.value as BlockRecord).hash, blockHash(desk.network.networkId, header))) belief.noteConflict(peer)
+    }
+    this.begin({ subject: { kind: 'block', height: header.height }, done }, now)
   }
 
   #takeProof(lookUp: ValueLookUp, from: PeerId, { proof: [proof], code }: ProofReply): void {
@@ -146,8 +177,10 @@ export class LookUps {
     if (proof === undefined) return this.#again(lookUp, noAnswer(code))
     const opened = openProof(this.desk.network, lookUp.subject, proof)
     if (!opened.ok) return this.#blame(from, lookUp, opened)
-    if (!this.#believed(lookUp, from, proof.header)) return
-    const { value, shown } = opened.value
+    this.#whenBelieved(lookUp, from, proof.header, () => this.#finishProof(lookUp, proof, opened.value))
+  }
+
+  #finishProof(lookUp: ValueLookUp, proof: StateProof, { value, shown }: Shown): void {
     const steps = this.belief.trail.stepsTo(proof.header)
     if (steps === null) this.#again(lookUp, fail('not-later', 'what led to this header is not remembered any more'))
     else lookUp.done(ok({ value, height: shown.state.height, hash: shown.state.hash, proof, steps }))
@@ -164,11 +197,14 @@ export class LookUps {
     if (witness === undefined) return this.#again(lookUp, noAnswer(code))
     const opened = openBlockWitness(this.rules, lookUp.block, witness)
     if (!opened.ok) return this.#blame(from, lookUp, opened)
-    if (!this.#believed(lookUp, from, witness.proof.header)) return
+    this.#whenBelieved(lookUp, from, witness.proof.header, () => this.#finishWitness(lookUp, from, witness, opened.value.state.height))
+  }
+
+  #finishWitness(lookUp: BlockLookUp, from: PeerId, witness: BlockWitness, provedAt: number): void {
     const verdict = judgeBlockWitness(this.rules, witness, this.verify)
     if (!verdict.ok) return this.#blame(from, lookUp, verdict)
     const { finding, height } = verdict.value
     if (finding !== null) this.desk.event({ kind: 'broken', height, code: finding.code })
-    lookUp.done(ok({ verdict: verdict.value, witness, provedAt: opened.value.state.height }))
+    lookUp.done(ok({ verdict: verdict.value, witness, provedAt }))
   }
 }

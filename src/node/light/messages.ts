@@ -48,6 +48,10 @@ export type LightEvent =
   | { kind: 'newest'; state: TrustedState }
   /** More than a third of a set has lied: two certificates for different blocks of one height. This node believes nobody any more. */
   | { kind: 'fork'; height: number; known: Uint8Array; other: Uint8Array }
+  /** The first peer has shown a conflicting final history, or the authority has. */
+  | { kind: 'conflict'; isAuthority: boolean }
+  /** No peer could prove that the new head descends from the block at `height`: it is too old. */
+  | { kind: 'ancestry-unproved'; height: number }
   /** A final block does not lead to its root by the rules: more than two thirds of a set have signed what is not so. */
   | { kind: 'broken'; height: number; code: string }
   /** An own transaction is in a final block. */

@@ -66,7 +66,7 @@ export class RecentBlocks {
       // Nobody's fault: its disk may be a little behind, or has let go of them.
       if (blocks.length < count) return
       if (leadTo(this.desk.network.networkId, until.hash, blocks)) take(blocks)
-      else this.desk.accuse(peer, 'other-block')
+      else this.desk.doubt(peer, 'other-block')
     })
   }
 

@@ -81,6 +81,28 @@ export class Trail {
     return ok(true)
   }
 
+  /** The hash of the final block at this height, if the remembered headers name it. */
+  hashAt(height: number): Uint8Array | null {
+    const state = this.#states.find(known => known.height === height)
+    if (state !== undefined) return state.hash
+    for (const { header, descendants, certificate } of this.headers) {
+      if (certificate.height === height) return certificate.hash
+      const child = [header, ...descendants].find(block => block.height === height + 1)
+      if (child !== undefined) return child.parent
+    }
+    return null
+  }
+
+  /** Whether a block is on the trusted chain or its child (`same`), as far as hashes tell. */
+  compare({ state, header: { header } }: Inspected): 'same' | 'conflicting' | 'unknown' {
+    const own = this.hashAt(state.height)
+    if (own !== null) return equalBytes(own, state.hash) ? 'same' : 'conflicting'
+    const parent = this.hashAt(state.height - 1)
+    if (parent === null) return 'unknown'
+    if (!equalBytes(parent, header.parent)) return 'conflicting'
+    return state.height > this.head.height ? 'same' : 'unknown'
+  }
+
   #before(height: number): TrustedState | null {
     return this.#states.filter(state => state.height < height).at(-1) ?? (this.#start.height < height ? this.#start : null)
   }

@@ -1,11 +1,13 @@
 /** Fetching what this node lacks: bodies by hash, and while a credible peer has more final blocks those, range by range, each under its finalisation certificate. */
-import { equalBytes } from '../../core/bytes'
+import { equalBytes, toHex } from '../../core/bytes'
 import { alwaysWanted, hashBytesOf } from '../../core/chain/blockTree'
 import { epochOf } from '../../core/consensus/validatorSet'
 import { HEIGHT_WINDOW, MAX_BODY_REQUEST, MAX_RANGE_BLOCKS } from '../../core/limits'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { Genesis, RangeReply } from '../../core/schema'
 import { blockHash } from '../../core/signing'
+import { PROBE } from './ancestryProbes'
+import { historiesCanConflict } from './conflicts'
 import { ASK_EVERY_SLOTS } from './contact'
 import type { Anchors } from '../blocks/anchors'
 import type { BlockIntake } from '../blocks/blockIntake'
@@ -135,9 +137,22 @@ export class CatchUp {
     return this.#early.has(final.height + 1)
   }
 
+  /** Whether a block of this range has another parent than the block that is final here. */
+  #conflicts({ blocks }: RangeReply): boolean {
+    const { desk } = this
+    if (!historiesCanConflict(desk.genesis)) return false
+    const header = blocks.findLast(block => block.header.height <= desk.tree.final.height + 1)?.header
+    const own = header === undefined || header.height <= 1 ? null : desk.finalAt(header.height - 1)
+    return own !== null && own !== toHex(header!.parent)
+  }
+
   /** Final blocks of a peer: the certificate is checked under the set that this node knows, then the links back to our own final block, then all is executed. */
   takeRange(reply: RangeReply, asked: number, from: PeerId, now: number): void {
     const { desk } = this
+    const conflicts = this.#conflicts(reply)
+    if (conflicts) desk.peers.noteConflict(from)
+    if (asked === PROBE) return this.stateSync.probes.takeRange(from)
+    if (conflicts) return
     if (asked > desk.tree.final.height + 1) {
       this.#early.set(asked, { reply, from })
       return
@@ -172,7 +187,10 @@ export class CatchUp {
     if (failure?.code === 'unknown-set' && desk.tree.final.height >= asked) return desk.peers.noteClaim(from, true)
     // Who was asked for more than can be judged here has done nothing wrong.
     if (failure?.code === 'unknown-set' && far) return
-    if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') return refuse(failure.code)
+    if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') {
+      // A peer that has missed a forced restart still has certificates of the replaced set.
+      return this.anchors.held === null ? refuse(failure.code) : desk.peers.noteClaim(from, false)
+    }
     desk.peers.noteClaim(from, true)
     this.intake.takeBlocks(reply.blocks, from, now, alwaysWanted)
   }

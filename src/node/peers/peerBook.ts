@@ -26,6 +26,8 @@ export interface PeerNote {
   skip: number
   /** Times it claimed to be ahead and then had nothing to show; forgiven when it does. */
   emptyClaims: number
+  /** It has shown a final block that conflicts with this node's, so its heights count nowhere. */
+  conflicts: boolean
 }
 
 /** Failures in a row after which a peer's claims of height are ignored: they count again when it answers. */
@@ -65,7 +67,8 @@ export class PeerBook {
         lead: 0,
         failures: 0,
         skip: 0,
-        emptyClaims: 0
+        emptyClaims: 0,
+        conflicts: false
       })
     this.#strangers = this.all().filter(note => note.publicKey === null).length
     this.#highest = Math.max(0, ...this.all().map(note => note.finalHeight))
@@ -110,6 +113,8 @@ export class PeerBook {
   }
 
   #noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
+    // A final height that falls means that the peer has discarded its history.
+    if (finalHeight < note.finalHeight) note.conflicts = false
     note.height = height
     note.finalHeight = finalHeight
     note.lead = Math.min(0, finalHeight - ownFinal)
@@ -143,6 +148,15 @@ export class PeerBook {
   noteClaim(peer: PeerId, kept: boolean): void {
     const note = this.#notes.get(peer)
     if (note !== undefined) note.emptyClaims = kept ? 0 : note.emptyClaims + 1
+  }
+
+  noteConflict(peer: PeerId, conflicts = true): void {
+    const note = this.#notes.get(peer)
+    if (note !== undefined) note.conflicts = conflicts
+  }
+
+  conflictsWith(peer: PeerId): boolean {
+    return this.#notes.get(peer)?.conflicts ?? false
   }
 
   /** Those that have blocks, or may have. */
@@ -217,8 +231,8 @@ export class PeerBook {
     this.#byKey.forEach((first, publicKey) => {
       let ahead = -Infinity
       for (let note: PeerNote | null = first; note !== null; note = note.twin) {
-        const { light, failures, emptyClaims, finalHeight, lead } = note
-        if (!light && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
+        const { light, conflicts, failures, emptyClaims, finalHeight, lead } = note
+        if (!light && !conflicts && failures < DISTRUST_AFTER) ahead = Math.max(ahead, lead, emptyClaims < DISTRUST_AFTER ? finalHeight - ownFinal : lead)
       }
       if (ahead === -Infinity) return
       const leads = votes(publicKey) ? ofVoters : ofOthers
@@ -259,7 +273,8 @@ export class PeerBook {
 }
 
 /** It has blocks, and what it says of its heights may be believed. */
-const isCredible = ({ light, failures, emptyClaims }: PeerNote): boolean => !light && failures < DISTRUST_AFTER && emptyClaims < DISTRUST_AFTER
+const isCredible = ({ light, conflicts, failures, emptyClaims }: PeerNote): boolean =>
+  !light && !conflicts && failures < DISTRUST_AFTER && emptyClaims < DISTRUST_AFTER
 
 function medianClaim(notes: readonly PeerNote[], finalHeight: number): number {
   const leads = notes.map(note => note.finalHeight - finalHeight).sort((a, b) => a - b)

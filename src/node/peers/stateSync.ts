@@ -2,6 +2,7 @@
  * Drives the fetching of a state (core/sync/snapshotSync.ts) for a node that is too far behind to replay blocks, or whose peers have them no more: sends what it asks for, hands it what comes, keeps verified
  * chunks on the disk so that an interrupted sync resumes, and gives the node its new root in the end.
  */
+import { equalBytes } from '../../core/bytes'
 import { hashBytesOf, rootEntry } from '../../core/chain/blockTree'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { MAX_REQUESTS } from '../../core/limits'
@@ -9,12 +10,15 @@ import { lightNetwork } from '../../core/light/stateHeader'
 import type { TrustedState } from '../../core/light/stateHeader'
 import type { MessageOf } from '../../core/wire'
 import { StateIndex } from '../../core/state/worldState'
-import { rootBytes, SnapshotSync } from '../../core/sync/snapshotSync'
+import type { WorldState } from '../../core/state/worldState'
+import { DIFFERENT_SET, rootBytes, SnapshotSync } from '../../core/sync/snapshotSync'
 import type { Ask, SyncOutcome, SyncProgress } from '../../core/sync/snapshotSync'
 import { blockHash } from '../../core/signing'
 import type { Desk } from '../desk'
 import type { PeerId, StoredChunk } from '../ports'
 import { SNAPSHOT_EVERY } from '../disk/snapshots'
+import { AncestryProbes } from './ancestryProbes'
+import { historiesCanConflict } from './conflicts'
 
 /** Final blocks behind from which on a state is fetched: nodes that prune have at least so many blocks, so whoever is nearer can replay them. */
 export const STATE_SYNC_FROM = 2 * SNAPSHOT_EVERY
@@ -42,12 +46,15 @@ export class StateSync {
   readonly #kept = new Set<string>()
   /** Peers that had no blocks above this node's final one: they are pruned there. */
   readonly #pruned = new Set<PeerId>()
+  readonly probes: AncestryProbes
 
   /** @param keepsAll an archive: it fetches blocks as long as anybody has them, however many they are, since a state leaves a gap below it */
   constructor(
     readonly desk: Desk,
     readonly keepsAll = false
-  ) {}
+  ) {
+    this.probes = new AncestryProbes(desk)
+  }
 
   get active(): boolean {
     return this.#sync !== null
@@ -81,6 +88,8 @@ export class StateSync {
 
   /** Begins, if this node is far enough behind; goes on, if it has begun. @returns when to call again, this node's clock */
   pursue(now: number): number {
+    const source = this.#sync?.source ?? null
+    if (source !== null && this.desk.peers.conflictsWith(source)) this.#end(0)
     this.#begin(now)
     const sync = this.#sync
     if (sync === null) return Infinity
@@ -90,9 +99,16 @@ export class StateSync {
       const id = this.#send(ask)
       if (id === null) break
       sync.sent(id, ask)
+      if (ask.kind === 'manifest' && this.#checksAncestry) this.probes.add(ask.peer)
     }
+    this.probes.send()
     if (sync.phase === 'failed') this.#end(now + RETRY_MS)
     return sync.wakeAt(now)
+  }
+
+  /** Every history descends from genesis. */
+  get #checksAncestry(): boolean {
+    return this.desk.tree.final.height > 0 && historiesCanConflict(this.desk.genesis)
   }
 
   #begin(now: number): void {
@@ -120,6 +136,7 @@ export class StateSync {
 
   #end(retryAt: number): void {
     this.#sync = null
+    this.probes.clear()
     this.#retryAt = retryAt
     if (retryAt > 0)
       this.desk.event({ kind: 'state-sync', step: 'given-up', height: this.desk.tree.final.height, detail: 'no peer has a snapshot that can be checked' })
@@ -129,13 +146,14 @@ export class StateSync {
 
   failed(id: number, from: PeerId, now: number): void {
     const sync = this.#sync
+    this.probes.failed(id)
     if (sync?.failed(id, now) !== true) return
     this.desk.event({ kind: 'state-sync', step: 'unanswered', height: this.desk.tree.final.height, detail: from.slice(-8) })
   }
 
   take(id: number, from: PeerId, { kind, value }: MessageOf<'stateHeaderReply' | 'manifestReply' | 'chunksReply'>, now: number): void {
     const sync = this.#sync
-    if (sync === null) return
+    if (sync === null || (kind === 'stateHeaderReply' && this.probes.takeHeader(id, value.headers[0]))) return
     const before = sync.phase
     const reason =
       kind === 'manifestReply'
@@ -143,7 +161,8 @@ export class StateSync {
         : kind === 'stateHeaderReply'
           ? sync.takeStateHeader(id, value.headers[0] ?? null)
           : sync.takeChunks(id, value.chunks)
-    if (reason !== null) {
+    // An honest peer on another history has other validator sets.
+    if (reason !== null && !(reason === DIFFERENT_SET && this.#checksAncestry)) {
       this.desk.penalise(from, reason)
       this.desk.event({ kind: 'state-sync', step: 'refused', height: this.desk.tree.final.height, detail: `${from.slice(-8)}: ${reason}` })
     }
@@ -178,12 +197,18 @@ export class StateSync {
   takeOutcome(): { entry: BlockEntry; outcome: SyncOutcome; kept: ReadonlySet<string> } | null {
     const sync = this.#sync
     if (sync?.phase !== 'complete') return null
+    const source = sync.source!
+    if (this.probes.isOpen(source) || this.desk.peers.conflictsWith(source)) return null
     const { bytes, done, peers } = sync.progress
     const kept = this.#doneBefore
     const outcome = sync.outcome(new StateIndex())
     this.#end(0)
     const { header, signature, transactions } = outcome.block
     if (header.height < this.desk.tree.final.height + LEAST_BEHIND) return null
+    if (this.#checksAncestry && contradicts(outcome.state, this.desk.tree.final)) {
+      this.desk.peers.noteConflict(source)
+      return null
+    }
     const entry = rootEntry(blockHash(this.desk.networkId, header), header, outcome.state, signature, transactions)
     this.desk.event({
       kind: 'state-sync',
@@ -195,6 +220,12 @@ export class StateSync {
     this.#kept.clear()
     return { entry, outcome, kept: roots }
   }
+}
+
+/** Whether a later state records another block at the height of `final`, as far as it still can. */
+function contradicts(later: WorldState, final: BlockEntry): boolean {
+  const record = later.blockRecord(final.height)
+  return record !== null && !equalBytes(record.hash, final.hashBytes)
 }
 
 /** What this node has executed itself is what it trusts. */

@@ -32,6 +32,13 @@ function room(ms: number, apart = false): NodeTable {
 
 /** What node 0 of one room finds when its authority answers out of another one. */
 async function findings(here: NodeTable, there: NodeTable): Promise<string[]> {
+  const { found, whereabouts } = await compare(here, there, 0)
+  expect(whereabouts.parted).toBe(found[0] ?? null)
+  return found
+}
+
+/** Lets a node of one room look at its peer, which answers from another room. */
+async function compare(here: NodeTable, there: NodeTable, node: number) {
   const found: string[] = []
   const { final } = there.cores[1]!.tree
   const answer = (bytes: Uint8Array) => {
@@ -43,16 +50,29 @@ async function findings(here: NodeTable, there: NodeTable): Promise<string[]> {
   }
   const store = { range: async () => [], certificate: async () => null }
   const whereabouts = new Whereabouts(
-    here.cores[0]!,
+    here.cores[node]!,
     store,
     async (_to, _name, bytes) => answer(bytes) as never,
     parted => found.push(parted)
   )
   whereabouts.follow(0)
   await new Promise(resolve => setTimeout(resolve))
-  expect(whereabouts.parted).toBe(found[0] ?? null)
-  return found
+  return { found, whereabouts }
 }
+
+describe('the authority, whose peer', () => {
+  it.each([
+    ['is behind on the same chain', 6000, false, 0],
+    ['is ahead on the same chain', LONG_MS, false, 0],
+    ['is behind on another chain', 7000, true, 1],
+    ['is ahead on another chain', LONG_MS, true, 1]
+  ])('%s', async (_where, ms, apart, conflictingPeers) => {
+    const { found, whereabouts } = await compare(room(SHORT_MS), room(ms, apart), 1)
+    for (const now of [5000, 10_000]) whereabouts.follow(now)
+    expect(whereabouts).toMatchObject({ parted: null, conflictingPeers })
+    expect(found).toEqual(apart ? ['peer'] : [])
+  })
+})
 
 describe('a node whose room’s authority', () => {
   it.each([
@@ -70,7 +90,7 @@ it('a block by which the room takes rules that are not known here is enough to s
   const payload = encode(UpgradePayload, { version: RULES_VERSION + 1 })
   const upgrade = signTransaction(networkId, { kind: TX_UPGRADE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload }, signers[0]!)
   const found: string[] = []
-  const core = { tree, genesis: network.genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null } } as unknown as NodeCore
+  const core = { tree, genesis: network.genesis, publicKey: signerAt(5).publicKey, peers: { linkTo: () => null, all: () => [] } } as unknown as NodeCore
   const whereabouts = new Whereabouts(
     core,
     { range: async () => [], certificate: async () => null },

@@ -14,10 +14,15 @@ import type { Status } from '../../bridge/views'
 import type { RequestName } from '../messages'
 import type { NodeCore } from '../nodeCore'
 import type { NodeStore, PeerId } from '../ports'
+import { historiesCanConflict } from './conflicts'
 import { finalBlockAt } from './serveRange'
 
 /** Between two looks at the authority's chain while it stays linked, ms. */
 const LOOK_MS = 15_000
+/** Between two comparisons with other peers, which take turns, ms. */
+const SURVEY_MS = 3000
+/** A peer is compared again after this long, ms. */
+const RESURVEY_MS = 30_000
 
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
@@ -26,14 +31,24 @@ export class Whereabouts {
   /** The authority's node, as it was linked at the last look. */
   #seen: PeerId | null = null
   #lookAt = 0
+  /** The last comparison with each linked peer. */
+  #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
+  #surveyAt = 0
+  /** `peer` was reported, and conflicting peers have been linked ever since. */
+  #isReported = false
 
   constructor(
     readonly core: NodeCore,
     readonly store: Pick<NodeStore, 'range' | 'certificate'>,
     readonly ask: Ask,
-    /** Called once, when something was found. */
-    readonly onFound: (parted: 'chain' | 'rules') => void
+    /** Called once for `parted`, and with `peer` when the first conflicting peer appears. */
+    readonly onFound: (found: 'chain' | 'rules' | 'peer') => void
   ) {}
+
+  /** Linked peers that report a final history that conflicts with this node's. */
+  get conflictingPeers(): number {
+    return this.core.peers.all().filter(({ peer, conflicts }) => conflicts || this.#surveyed.get(peer)?.conflicts === true).length
+  }
 
   /** Cheap: it may be called all the time. */
   follow(now: number): void {
@@ -42,6 +57,8 @@ export class Whereabouts {
     if (hasNewerRules(core)) return this.#find('rules')
     const { authority } = core.genesis
     const peer = isAuthority(core.genesis, core.publicKey) ? null : core.peers.linkTo(toHex(authority))
+    if (peer !== null && core.peers.conflictsWith(peer)) return this.#find('chain')
+    if (historiesCanConflict(core.genesis)) this.#survey(now, peer)
     if (peer === null || (peer === this.#seen && now < this.#lookAt)) {
       if (peer === null) this.#seen = null
       return
@@ -49,6 +66,25 @@ export class Whereabouts {
     this.#seen = peer
     this.#lookAt = now + LOOK_MS
     void this.#look(peer)
+  }
+
+  /** Compares the full peer that has waited longest, other than the authority. */
+  #survey(now: number, authority: PeerId | null): void {
+    if (now < this.#surveyAt) return
+    this.#surveyAt = now + SURVEY_MS
+    const hasConflict = this.conflictingPeers > 0
+    if (hasConflict && !this.#isReported) this.onFound('peer')
+    this.#isReported = hasConflict
+    const peers = this.core.peers.all().filter(({ peer, light, publicKey }) => !light && publicKey !== null && peer !== authority)
+    this.#surveyed = new Map(peers.map(({ peer }) => [peer, this.#surveyed.get(peer) ?? { at: now - RESURVEY_MS, conflicts: false }]))
+    const [next] = [...this.#surveyed].filter(([, { at }]) => at <= now - RESURVEY_MS).sort(([, a], [, b]) => a.at - b.at)
+    if (next === undefined) return
+    const [peer, last] = next
+    last.at = now
+    this.#contradicts(peer).then(
+      conflicts => void (last.conflicts = conflicts),
+      () => undefined
+    )
   }
 
   /** The authority has anchored a block that cannot be final here: it needs no second look. */

@@ -54,6 +54,7 @@ const SENTENCES: Record<string, string> = {
     'Nothing newer here follows from the link’s checkpoint: these nodes are on another chain, or lack what lies between. Ask for a new link, or begin at genesis.',
   'no-checkpoint': 'No block here is old enough for a checkpoint yet: nodes keep one every 16 blocks. Wait for the next one.',
   fork: 'Two certificates contradict each other, so this node believes nobody any more.',
+  'other-history': 'The peers that were asked have finalised other blocks than this tab. Rejoin the room, or wait for a peer with this tab’s history.',
   'no-peer': 'Nobody who keeps blocks is linked, so there is nobody to ask. Wait for a peer, or look at the Node screen.',
   timeout: 'The peer did not answer in time. Try again.',
   stopped: 'This node has ended. Start it again.',

@@ -1,0 +1,76 @@
+/**
+ * A certified snapshot may belong to a history that conflicts with this node's. So a peer that is
+ * asked for a snapshot is also asked for the blocks that follow this node's final block and, since
+ * it may have pruned those, for its last state header up to that block. Peers keep a state header
+ * of every forced restart.
+ */
+import { toHex } from '../../core/bytes'
+import type { StateHeader } from '../../core/light/schema'
+import { MAX_RANGE_BLOCKS } from '../../core/limits'
+import { blockHash } from '../../core/signing'
+import type { Desk } from '../desk'
+import type { PeerId } from '../ports'
+
+/** Marks a range request as a probe: no other request begins at height 0. */
+export const PROBE = 0
+/** After this many failed requests, the peer's snapshot is judged without the probe. */
+const MAX_ATTEMPTS = 3
+
+interface Probe {
+  peer: PeerId
+  kind: 'range' | 'header'
+  /** Null until the request is sent. */
+  id: number | null
+  attempts: number
+}
+
+export class AncestryProbes {
+  #open: Probe[] = []
+
+  constructor(readonly desk: Desk) {}
+
+  add(peer: PeerId): void {
+    if (!this.isOpen(peer)) this.#open.push({ peer, kind: 'range', id: null, attempts: 0 }, { peer, kind: 'header', id: null, attempts: 0 })
+  }
+
+  isOpen(peer: PeerId): boolean {
+    return this.#open.some(probe => probe.peer === peer)
+  }
+
+  send(): void {
+    const { desk } = this
+    const { height } = desk.tree.final
+    for (const probe of this.#open) {
+      probe.id ??=
+        probe.kind === 'range'
+          ? desk.request(probe.peer, 'rangeRequest', { from: height + 1, count: MAX_RANGE_BLOCKS }, { from: PROBE })
+          : desk.request(probe.peer, 'stateHeaderRequest', { above: 0, height })
+    }
+  }
+
+  /** `CatchUp` compares the blocks, as it does those of any range. */
+  takeRange(peer: PeerId): void {
+    this.#open = this.#open.filter(probe => probe.peer !== peer || probe.kind !== 'range')
+  }
+
+  /** @returns whether this was the answer to a probe */
+  takeHeader(id: number, header: StateHeader | undefined): boolean {
+    const probe = this.#open.find(open => open.id === id)
+    if (probe === undefined) return false
+    this.#open = this.#open.filter(open => open !== probe)
+    const own = header === undefined ? null : this.desk.finalAt(header.header.height)
+    if (own !== null && own !== toHex(blockHash(this.desk.networkId, header!.header))) this.desk.peers.noteConflict(probe.peer)
+    return true
+  }
+
+  failed(id: number): void {
+    const probe = this.#open.find(open => open.id === id)
+    if (probe === undefined) return
+    probe.id = null
+    if (++probe.attempts >= MAX_ATTEMPTS) this.#open = this.#open.filter(open => open !== probe)
+  }
+
+  clear(): void {
+    this.#open = []
+  }
+}
