@@ -24,7 +24,7 @@ import type { OwnAbstention } from './ownAbstention'
 
 /** A round is overdue this many slots after its start, which gives a reloading tab time to return. */
 const OVERDUE_SLOTS = 2
-/** A validator is missing after this many silent slots, in which it sends its presence three times. */
+/** Silent slots after which a validator counts as missing: it sends its presence three times in them. */
 export const SILENCE_SLOTS = 7
 /** How often an overdue round is examined. */
 const POLL_MS = 250
