@@ -51,10 +51,10 @@ describe('people who leave a room', () => {
     return page
   }
   /** As an operator does it: asked to end, and started again on its data. */
-  async function restartServer(): Promise<void> {
+  async function restartServer(args: string[] = []): Promise<void> {
     const { port, dataDir } = server
     await server.kill('SIGTERM')
-    server = await startServer({ by: 'npm start', port, dataDir })
+    server = await startServer({ by: 'npm start', port, dataDir, args })
   }
   /** @returns ms from opening the page until this tab has final blocks that are younger than that */
   async function welcome(): Promise<{ page: Page; ms: number }> {
@@ -113,5 +113,23 @@ describe('people who leave a room', () => {
       const { ms } = await welcome()
       console.log(`seconds from opening the page to two final blocks: ${(ms / 1000).toFixed(1)}`)
       expect(ms).toBeLessThan(WELCOME_MS * crowd())
+    }))
+
+  it('pauses when every visitor vanishes without a goodbye, and continues after --re-anchor', () =>
+    report('vanishing', async () => {
+      // One visitor is left from the previous test. With two more, the server holds a quarter of the weight.
+      const visitors = [pages.at(-1)!, await visitor(), await visitor()]
+      await waitFor('four validators', room, ({ quorum }) => quorum.validators === 4 && quorum.present === 4, SEAT_MS)
+      await Promise.all(visitors.map(page => crashTab(page)))
+      const output = async () => server.output()
+      await waitFor('the pause in the terminal', output, text => text.includes('The room is paused'), SEAT_MS)
+      const { finalHeight, networkId } = await room()
+      expect(await (await fetch(`${server.url}/healthz`)).json()).toMatchObject({ ok: true, paused: true })
+
+      await restartServer(['--re-anchor'])
+      await waitFor('the forced restart', output, text => text.includes('The forced restart succeeded'), SEAT_MS)
+      const after = await room()
+      expect(after).toMatchObject({ networkId, quorum: { validators: 1 } })
+      expect(after.finalHeight).toBeGreaterThan(finalHeight)
     }))
 })

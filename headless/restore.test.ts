@@ -3,6 +3,7 @@ import '../src/platform/headless/polyfills'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { patience } from '../scripts/lib/pace.mjs'
+import type { NodeRuntime } from '../src/node/runtime'
 import { openNode } from './openNode'
 import { readOptions } from './options'
 import { openStore, startServer } from './server'
@@ -27,7 +28,7 @@ const backUp = name => transfer(options(name, '--export', join(folder, 'backup')
 const restore = (name, ...args) => transfer(options(name, '--import', join(folder, 'backup'), ...args))
 
 async function serve(serverOptions, prepare = () => undefined) {
-  let node
+  let node: NodeRuntime
   const open = async (store, given) => {
     prepare(store)
     const opened = await openNode(store, given)
@@ -38,12 +39,12 @@ async function serve(serverOptions, prepare = () => undefined) {
   let stopped
   const stop = () => (stopped ??= server.stop())
   onTestFinished(stop)
-  const finalises = blocks => expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
+  const finalises = (blocks: number) => expect.poll(() => node.status().finalHeight, POLL).toBeGreaterThanOrEqual(node.status().finalHeight + blocks)
   return { node, stop, finalises, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
 }
 
 /** Runs a server whose disk takes no write after the first one for which `isLast` holds. */
-async function stopAfter(isLast, act = () => undefined) {
+async function stopAfter(isLast, act = async () => undefined) {
   let isOver = false
   const server = await serve(options('first'), store => {
     for (const method of ['castVote', 'commit']) {

@@ -176,6 +176,7 @@ describe('V006, V057: nothing blocks and nothing waits inside the rules', () => 
     'src/node/classroom/classHost.ts',
     'src/node/disk/storeKeeper.ts',
     'src/node/disk/openCore.ts',
+    'src/node/disk/inFlight.ts',
     'src/node/disk/nodeFile.ts',
     'src/node/disk/keptChain.ts',
     'src/node/disk/keyLock.ts',

@@ -27,6 +27,8 @@ export interface ServerOptions {
   /** Of a new network: milliseconds between two blocks on a quiet machine; default: a playground's own. */
   intervalMs?: number
   env?: Record<string, string>
+  /** Command-line flags, for options that have no environment variable. */
+  args?: string[]
   /**
    * `npm start`: the whole way of a user. `server`, the default, is the same without the looking for what to install and to build; the rules of a room of
    * `changingServer` can change; `faultyServer` fails those who fetch a state.
@@ -71,7 +73,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const url = `http://127.0.0.1:${port}`
   const { by = 'server' } = options
   const intervalMs = options.intervalMs === undefined ? null : intervalHere(options.intervalMs)
-  const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/start.mjs' : await programFile(by)], {
+  const child = spawn(process.execPath, [by === 'npm start' ? 'scripts/start.mjs' : await programFile(by), ...(options.args ?? [])], {
     cwd: root,
     env: {
       ...process.env,
