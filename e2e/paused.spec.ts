@@ -1,0 +1,53 @@
+/** Most of a class vanishes without a goodbye: every screen reports the pause, and the teacher forces a restart. */
+import { expect, it } from 'vitest'
+import { Classroom, FINAL_MS, press } from './support/classroom'
+import { serverStatus, status, waitForStatus } from './support/node'
+import { look } from './support/page'
+import { reporter } from './support/report'
+import { startServer } from './support/server'
+import { waitFor } from './support/wait'
+
+it('a paused class names the missing on every screen, and a forced restart labels the blocks that it finalised', async () => {
+  const server = await startServer()
+  const room = await Classroom.open(server)
+  const report = reporter(
+    () => room.pages,
+    () => server.output()
+  )
+  try {
+    await report('paused', async () => {
+      const { teacher } = room
+      const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
+      await room.states('votes', voters.length)
+      const phone = await room.enter('Omar', { phone: true })
+      await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
+      // All three lose their links at once, so no goodbye arrives and no recovery fits in between.
+      const peerIds = (await Promise.all([serverStatus(server.url), ...[phone, ...voters].map(page => status(page))])).map(({ peerId }) => peerId)
+      await Promise.all(voters.map(voter => voter.evaluate(ids => window.quorumble!.cut(ids), peerIds)))
+      await Promise.all(voters.map(voter => voter.context().close()))
+
+      await room.onWall('the pause', /The room is paused\. (?=.*Anna)(?=.*Ben)(?=.*Mira).* are missing/)
+      await look(phone)
+      await phone.getByText('The room is paused.').waitFor({ timeout: FINAL_MS })
+      const { finalHeight } = await serverStatus(server.url)
+
+      await press(teacher, 'Force a restart…')
+      await teacher.getByText('Blocks finalised elsewhere in the meantime would be lost.').waitFor()
+      await press(teacher, 'Force the restart')
+      await teacher.getByText('The room is paused.').waitFor({ state: 'detached' })
+      await phone.getByText('The room is paused.').waitFor({ state: 'detached', timeout: FINAL_MS })
+      const labelAt = async (height: number) =>
+        ((await (await fetch(`${server.url}/api/blocks/${height}`)).json()) as { checkpointHeight?: number }).checkpointHeight
+      await waitFor(
+        'a label on the first block of the pause',
+        () => labelAt(finalHeight + 1),
+        height => height !== undefined,
+        FINAL_MS
+      )
+      expect(await labelAt(finalHeight)).toBeUndefined()
+    })
+  } finally {
+    await room.close()
+    await server.stop()
+  }
+})
