@@ -57,7 +57,8 @@ export function headline(board: ClassBoard): { heading: string; more: string } {
   }
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  const here = pupils.filter(({ state }) => state !== 'gone').length
+  // The pause notice calls sleeping devices missing, so the headline must not count them.
+  const here = pupils.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
   return { heading: c.here(here), more: board.address === '' ? c.anotherTab : c.open }
 }
 

@@ -125,6 +125,7 @@ export const en = {
   picker: { family: 'Family', mode: 'Mode' },
 
   story: {
+    checkpoint: (name: string) => `A checkpoint made ${name}’s block final.`,
     unknown: (name: string) => `More than two thirds voted for ${name}’s block.`,
     tentative: (name: string | null) => `${name === null ? 'Your' : `${name}’s`} block is not final yet: votes are missing.`,
     andYou: (story: string, rank: number) => `${story.replace(/\.$/, '')}; you were ${NTH[rank] ?? `number ${rank + 1}`}.`

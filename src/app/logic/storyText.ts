@@ -13,6 +13,7 @@ const SKIPPED_NAMED = 2
  * @param live in a live network the node's own agent is "you"; in the simulation nobody is
  */
 export function storyText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
+  if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)
   const story = winnerStory(candidates, block)
   if (story.kind === 'unknown') return t.story.unknown(story.proposerName)
   const { first, only, fallback, places } = familyText(rules, candidates)

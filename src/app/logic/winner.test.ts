@@ -28,6 +28,7 @@ describe('why a block won (PROTOCOL R1: who stood before whom, and whose block c
   it('says you, but only in a live network', () => {
     const me = { ...moth, mine: true }
     expect(storyText([me, fern], madeBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
+    expect(storyText([], { ...madeBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
     expect(storyText([me, fern], madeBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 

@@ -15,7 +15,7 @@ export type WinnerStory =
   | { kind: 'unknown'; proposerName: string }
 
 /** What is asked about a block that the chain went on with. */
-export type Winner = Pick<BlockView, 'proposer' | 'proposerName'>
+export type Winner = Pick<BlockView, 'proposer' | 'proposerName' | 'checkpointHeight'>
 
 /**
  * @param candidates everyone in line at the block's height, in any order
