@@ -86,7 +86,7 @@ export class BlockIntake {
   #keepOrphan(orphan: Orphan): Failure {
     const key = hexOf(orphan.hash)
     if (this.#orphans.has(key)) return fail('duplicate')
-    if (!this.#mayWait(orphan)) return fail('too-many-orphans')
+    if (!this.#mayWait(orphan) && !this.#leadsToCheckpoint(key)) return fail('too-many-orphans')
     if (this.#orphans.size >= this.limits.blocks) this.#orphans.delete(this.#orphans.keys().next().value!)
     this.#orphans.set(key, orphan)
     return fail('orphan')
@@ -105,6 +105,18 @@ export class BlockIntake {
     for (const other of this.#orphans.values())
       if (equalBytes(other.announce.header.proposer, proposer) && !this.#orphans.has(other.parent)) parents.add(other.parent)
     return parents.has(parent) || parents.size < this.limits.parentsPerProposer
+  }
+
+  /**
+   * Whether this is the next missing block on the branch of a waiting checkpoint. No certificate
+   * proves that branch, so it is fetched block by block, and its proposers' limits must not stop that.
+   */
+  #leadsToCheckpoint(key: string): boolean {
+    return this.anchors.missing().some(checkpointed => {
+      let hash = checkpointed
+      for (let orphan = this.#orphans.get(hash); orphan !== undefined; orphan = this.#orphans.get(hash)) hash = orphan.parent
+      return hash === key
+    })
   }
 
   #noteBodiless(key: string, block: { height: number; from: PeerId }): void {
