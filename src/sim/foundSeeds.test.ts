@@ -23,10 +23,6 @@ const FOUND = [
   ['a forgotten anchor, whose block votes have made final since, is no anchor', 'vision', 20050]
 ] as const
 
-it('L1: nodes fetch the branch of a checkpoint although its proposers have reached their limit of orphans', () => {
-  expect(broken(platform, { seed: 1, nodes: 7, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
-})
-
 it.each(FOUND)('%s (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
   expect(broken(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
 })

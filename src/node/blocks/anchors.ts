@@ -83,9 +83,15 @@ export class Anchors {
     this.newestHeight = Math.max(this.newestHeight, this.desk.tree.final.height)
   }
 
-  /** Blocks that a waiting anchor names and that are missing here. */
+  /** Blocks that a waiting checkpoint names and that are missing here, and the missing bodies on their branches. */
   missing(): string[] {
-    return [...this.#pending.keys()].filter(hash => this.desk.tree.get(hash)?.transactions == null)
+    const { tree } = this.desk
+    return [...this.#pending.keys()].flatMap(hash => {
+      const entry = tree.get(hash)
+      if (entry === undefined) return [hash]
+      const branch = tree.isAncestor(tree.final, entry) ? tree.path(tree.final, entry) : [entry]
+      return branch.filter(({ transactions }) => transactions === null).map(block => block.hash)
+    })
   }
 
   /** Does this block carry an anchor by the authority? Then it changes the set that later certificates are judged by. */
