@@ -220,6 +220,9 @@ describe('a room and its authority', () => {
 
       const next = await openPage(context, host.url)
       pages.splice(0, 2, next)
+      // The closed tabs may have finalised more than this one knows, so only the user may restart the room.
+      await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
+      await next.getByRole('button', { name: 'Force the restart' }).click()
       const after = await until(next, 'final blocks again', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
       expect(after).toMatchObject({ agentId, networkId: before.networkId })
       expect(await hashAt(next, before.finalHeight)).toBe(before.finalHash)

@@ -45,7 +45,7 @@ export const ENDPOINTS: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/api/blocks/<height or hash>',
-    what: 'A block by its height, its hash, or `final`, the newest final one: header, transactions, who was in line, and both certificates with their signatures.',
+    what: 'A block by its height, its hash, or `final`, the newest final one: header, transactions, who was in line, and both certificates with their signatures. `checkpointHeight` is set if a checkpoint made it final, and not a quorum.',
     example: '/api/blocks/1'
   },
   {

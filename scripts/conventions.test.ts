@@ -177,6 +177,7 @@ describe('V006, V057: nothing blocks and nothing waits inside the rules', () => 
     'src/node/disk/storeKeeper.ts',
     'src/node/disk/openCore.ts',
     'src/node/disk/inFlight.ts',
+    'src/node/blocks/checkpointLabels.ts',
     'src/node/disk/nodeFile.ts',
     'src/node/disk/keptChain.ts',
     'src/node/disk/keyLock.ts',

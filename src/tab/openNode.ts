@@ -19,7 +19,6 @@ import { createBrowserNetwork } from '../platform/browser/createBrowserNetwork'
 import { founderIsKept, rememberNetwork } from '../platform/browser/originDb'
 import { createWebCryptoFast } from '../platform/crypto/webCryptoFast'
 import { systemClock } from '../platform/systemClock'
-import { carryOn } from './carryOn'
 import { chooseNetwork } from './chooseNetwork'
 import { tabComputeThread } from './computeThread'
 import { freshIdentity, usableName } from './identity'
@@ -109,8 +108,7 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   // Links come up while the chain is read; a network that cannot start says so when the node starts it.
   network.open().catch(() => undefined)
   const body = genesis ?? kept.stored?.genesis ?? (await genesisFrom(network, networkId, tell))
-  const hasRelay = options.transports.relay && options.relays.length > 0
-  const isShared = slot === null || (await wait.for(rememberNetwork(networkId, body, Date.now(), hasRelay)).catch(() => true))
+  if (slot !== null) await wait.for(rememberNetwork(networkId, body, Date.now())).catch(() => undefined)
   const teacher = options.afresh ? authorityOf(body) : null
   if (teacher !== null) network.hearOnly(teacher)
   const elsewhere = tabComputeThread(options.role === 'light')
@@ -131,9 +129,9 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
           },
           kept
         )
-  const ends = [teacher === null ? null : learnFrom(teacher, network, runtime), isShared || options.role === 'light' ? null : carryOn(networkId, runtime)]
+  const stopLearning = teacher === null ? null : learnFrom(teacher, network, runtime)
   const release = async (): Promise<void> => {
-    for (const end of ends) end?.()
+    stopLearning?.()
     elsewhere?.end()
     await slot?.release()
   }

@@ -4,7 +4,7 @@ import { listed, plural } from './en'
 /** Names in one sentence: a class that left together would fill the screen. */
 const MAX_NAMES = 6
 
-export const nameList = (names: readonly string[]): string => listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
+const nameList = (names: readonly string[]): string => listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))
 
 export const pauseText = {
   heading: 'The room is paused.',

@@ -91,7 +91,7 @@ export const whyText = {
       `${name} opened this room. It replaces them by itself only if enough validators are here to prove that the missing ones cannot finalise blocks elsewhere. Otherwise the room pauses until they return or its operator forces a restart.`,
     whenBack: (name: string) =>
       `${name} opened this room and is away. The room resumes when enough validators return, and fewer may be enough once ${name} is back.`,
-    nextTab: (name: string) => `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and the room goes on.`,
+    nextTab: (name: string) => `${name} opened this room, and that tab is closed. The next tab that you open takes its place, and can restart the room.`,
     nobodyCould: 'Nobody opened this room alone, so nobody can go on without them.',
     leaks: (heights: number) =>
       `After ${heights} blocks in a row that are not final, those who are here go on by themselves. Whoever was only cut off may then have another chain.`,

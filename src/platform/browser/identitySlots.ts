@@ -85,11 +85,3 @@ export async function takeSlot(networkId: string, { own, onLost, onWaiting }: Sl
     throw toStoreError(error)
   }
 }
-
-/** How many tabs and further nodes of this browser hold an identity in this network now; null: a browser that cannot tell. */
-export async function heldSlots(networkId: string): Promise<number | null> {
-  if (!(await hasWebLocks())) return null
-  const family = databaseName(networkId, 0).slice(0, -1)
-  const { held = [] } = await navigator.locks.query()
-  return held.filter(({ name }) => name?.startsWith(family)).length
-}

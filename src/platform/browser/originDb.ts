@@ -21,8 +21,6 @@ export interface KnownNetwork {
   genesis: Uint8Array
   /** Milliseconds since 1970. */
   usedAt: number
-  /** Set as soon as a node of it had a relay: from then on there may be members elsewhere. */
-  shared?: true
 }
 
 /** The holder of an identity slot where there are no Web Locks; see slotLease.ts. */
@@ -101,22 +99,16 @@ export function forgetOriginGenesis(): Promise<void> {
   })
 }
 
-/**
- * Notes that this browser joins the network now; it becomes `lastNetwork`.
- * @param hasRelay whether peers elsewhere can be reached
- * @returns whether there may be members outside this browser
- */
-export function rememberNetwork(networkId: string, genesis: Uint8Array, now: number, hasRelay = false): Promise<boolean> {
+/** Notes that this browser joins the network now; it becomes `lastNetwork`. */
+export function rememberNetwork(networkId: string, genesis: Uint8Array, now: number): Promise<void> {
   return withOriginDatabase(async db => {
     const tx = db.transaction(['settings', 'networks'], 'readwrite')
     const networks = tx.objectStore('networks')
-    const isShared = hasRelay || (await networks.get(networkId))?.shared === true
-    await networks.put({ networkId, genesis, usedAt: now, ...(isShared ? { shared: true } : {}) })
+    await networks.put({ networkId, genesis, usedAt: now })
     await tx.objectStore('settings').put(networkId, 'lastNetwork')
     let surplus = (await networks.count()) - KNOWN_NETWORKS
     for (let cursor = await networks.index('usedAt').openCursor(); cursor && surplus > 0; cursor = await cursor.continue(), surplus--) await cursor.delete()
     await tx.done
-    return isShared
   })
 }
 
