@@ -31,7 +31,8 @@ export class ServerWatch {
     this.#ask = ask
   }
 
-  begin(present: () => Present | null): void {
+  /** @param onNewRoom called when the server turns out to have another room */
+  begin(present: () => Present | null, onNewRoom?: () => void): void {
     this.end()
     let isLooking = false
     /** Of the last look. The server was asked a moment ago: its first link is no news. */
@@ -45,7 +46,9 @@ export class ServerWatch {
       isLooking = true
       const server = await this.#ask().catch(() => null)
       isLooking = false
-      if (server !== null && timer === this.#timer) this.news = newsOf(node, server)
+      if (server === null || timer !== this.#timer) return
+      this.news = newsOf(node, server)
+      if (this.news === 'room') onNewRoom?.()
     }
     const timer = setInterval(() => void look(), LOOK_MS)
     this.#timer = timer

@@ -336,7 +336,9 @@ export class ThisTab implements AskableNode {
     // The moment at which there is something to lose. Where the browser asks the person, it is the one who has just pressed the button.
     void this.#around.keepData?.().catch(() => false)
     this.#remember(status, place)
-    this.#watch.begin(() => this.#present)
+    // A tab that the old room never registered has nothing to lose, so it follows without asking.
+    const followIfNewcomer = () => void (this.view.status?.seat.registeredAt === null && this.rejoin('room'))
+    this.#watch.begin(() => this.#present, followIfNewcomer)
     this.#instead.close()
     this.social.resume()
     this.agent.resume(status)
