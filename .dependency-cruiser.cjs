@@ -6,7 +6,7 @@
 /** Test files and contract suites may reach for whatever they test; they are never part of a bundle. */
 const TESTS = '[.]test[.]ts$'
 /** Command line drivers of the simulator: they start threads and print. */
-const SIM_DRIVERS = '^src/sim/(cli|fuzz)[.]ts$'
+const SIM_DRIVERS = '^src/sim/(cli|fuzz|testing/defaultRoom)[.]ts$'
 
 const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modules/${name}`)
 /** Hashing, signature and codec libraries; `buffer` is the shim that the codec library wants (as npm package, or built into Node). */

@@ -7,7 +7,7 @@ import { pauseView } from '../node/views/pauseView'
 import { defaultRoom, range } from './testing/defaultRoom'
 
 /** A server and `count - 1` visitors who all vote. */
-function votingRoom(count, changes = {}, spareNodes = 0) {
+function votingRoom(count: number, changes = {}, spareNodes = 0) {
   const room = defaultRoom(count + spareNodes, changes)
   room.join(range(1, count - 1))
   room.pass(24)

@@ -3,11 +3,11 @@
   import { useApp } from '../context'
   import { liveNodes, simulatedNodes } from '../logic/ring'
   import { familyText } from '../logic/families'
+  import { PIECES } from '../pieces'
   import { FIRST_SIMULATION } from '../state/simulation/simState.svelte'
   import Feed from '../components/Feed.svelte'
   import JoinPanel from '../components/JoinPanel.svelte'
   import RoomPicture from '../components/RoomPicture.svelte'
-  import Letters from '../classroom/Letters.svelte'
   import FirstSteps from '../components/FirstSteps.svelte'
   import Deeds from '../live/Deeds.svelte'
   import Doings from '../live/Doings.svelte'
@@ -46,7 +46,7 @@
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
-    <Letters />
+    {#await PIECES.letters() then { default: Letters }}<Letters />{/await}
   </div>
 {/if}
 <Feed {view} wallClock={session.live} />

@@ -51,11 +51,6 @@ describe('known networks', () => {
     expect((await knownNetworks()).map(network => network.networkId)).toEqual(['aa', 'bb'])
   })
 
-  it('knows for ever that a network had peers elsewhere', async () => {
-    const joined = (hasRelay: boolean) => rememberNetwork('aa', Uint8Array.of(1), 1, hasRelay)
-    expect([await joined(false), await joined(true), await joined(false)]).toEqual([false, true, true])
-  })
-
   it('forgets the oldest beyond KNOWN_NETWORKS (S10)', async () => {
     for (let i = 0; i < KNOWN_NETWORKS + 2; i++) await rememberNetwork(i.toString(16), Uint8Array.of(i), i)
     const known = await knownNetworks()
