@@ -15,8 +15,8 @@ const SEEDS = [1, 2, 3]
 /** All have registered by then, and vote. */
 const SEATED_MS = 80_000
 const STEP_MS = 100
-/** A room that is silent for so long does not go on. */
-const GIVE_UP_MS = 200_000
+/** A room without a final block for this long is paused. */
+const GIVE_UP_MS = 40_000
 const BLOCK_MS = 2000
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
@@ -56,7 +56,10 @@ function pause(seed: number, leavers: number, polite: boolean): number {
 function row(leavers: number, polite: boolean): Row {
   const longest = Math.max(...SEEDS.map(seed => pause(seed, leavers, polite)))
   const how = polite ? 'close their tabs' : 'vanish without a word'
-  return { what: `${leavers} of ${PEOPLE + 1} voters ${how}`, absolute: `${figure(longest / 1000)} s`, ratio: times(longest / (2 * BLOCK_MS)) }
+  return {
+    what: `${leavers} of ${PEOPLE + 1} voters ${how}`,
+    ...(longest >= GIVE_UP_MS ? { absolute: 'paused', ratio: '' } : { absolute: `${figure(longest / 1000)} s`, ratio: times(longest / (2 * BLOCK_MS)) })
+  }
 }
 
 export function leaving(): Report {
