@@ -1,5 +1,5 @@
 /** Every level and every lesson of the lab from its first question to its end, as somebody goes through them who has no mouse, and as somebody does with a finger on a phone. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { audit } from './support/axe'
 import { sharedBrowser } from './support/chromium'
@@ -241,10 +241,9 @@ describe('the course of the lab', () => {
   beforeAll(async () => {
     host = await startStaticServer()
   })
-  afterAll(async () => {
-    await Promise.all(contexts.map(context => context.close()))
-    await host?.stop()
-  })
+  // An open lab keeps playing, and would slow every later test.
+  afterEach(() => Promise.all(contexts.splice(0).map(context => context.close())))
+  afterAll(() => host?.stop())
   const report = reporter(
     () => [page],
     () => host.missed.join('\n')
