@@ -10,7 +10,6 @@
   import RoomPicture from '../components/RoomPicture.svelte'
   import FirstSteps from '../components/FirstSteps.svelte'
   import Deeds from '../live/Deeds.svelte'
-  import Doings from '../live/Doings.svelte'
   import Headline from '../live/Headline.svelte'
   import Poll from '../live/Poll.svelte'
 
@@ -35,7 +34,7 @@
     {/if}
   {/snippet}
   {#snippet act()}
-    {#if session.live}<Doings {nodes} />{:else}<JoinPanel />{/if}
+    {#if session.live}{#await PIECES.doings() then { default: Doings }}<Doings {nodes} />{/await}{:else}<JoinPanel />{/if}
   {/snippet}
 </RoomPicture>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
