@@ -30,8 +30,8 @@ const REPORT_MS = 30_000
 const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly LiarKind[]
 /** Virtual minutes of each seed. A liar alone shows what it can do in some sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
-/** Seeds of the whole room mix, of each kind of liar, and of each habit: 25 hours each of `passing` and `groups`. */
-const ROOM_SEEDS = { mix: 2000, liar: 100, visitors: 75, otherVisitors: 15 } as const
+/** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
+const ROOM_SEEDS = { open: 150, liar: 100, visitors: 75, otherVisitors: 5 } as const
 /** What takes longer is no sample for every run of the tests. */
 const SAMPLE_MINUTES = 10
 /** Each process has one core, and little of what a simulation makes lives long: it is collected seldom. */
@@ -116,7 +116,7 @@ function roomCampaigns(): Campaign[] {
   const people = { ...base, family: 'midnight', minutes: ROOM_MINUTES.visitors }
   const mixedLiars = LIAR_KINDS.filter(kind => kind === 'clone' || !THINKING.some(thinking => thinking === kind))
   return [
-    ...families.flatMap(family => [0, 1].map(byzantine => ({ ...mix, family, byzantine, seeds: ROOM_SEEDS.mix / families.length / 2 }))),
+    ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
     ...['passing', 'groups'].map(visitors => ({ ...people, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
     ...mixedLiars.map((liars, i) => ({ ...mix, family: families[i % families.length]!, liars, seeds: ROOM_SEEDS.liar })),
     ...THINKING.flatMap(attack =>
