@@ -27,6 +27,11 @@ it('runs the first shard outside a repository', () => {
   expect(runCi({ git: 'exit 128' }).stdout).toContain('ran run test:all -- --shard 1/8')
 })
 
+it('repeats the replay command of a failed step in the summary', () => {
+  const { stdout } = runCi({ browsers: 'echo "To replay: this"; echo "1 passed, 2 failed"; exit 1' })
+  expect(stdout.slice(stdout.indexOf('FAIL'))).toContain('To replay: this')
+})
+
 it.each([
   ['reports failures', 'echo "1 passed, 2 failed"; exit 1', '21 passed, 2 failed'],
   ['crashes', 'exit 1', '20 passed, 1 failed'],
