@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '../core/consensus/validatorSet'
+import { MODEL_VRF } from './modelVrf'
 import { roomMixRun } from './roomMix'
 import { decodeRun, encodeRun } from './runFile'
 import { STANDARD } from './scenario'
+import { Simulation } from './simulation'
 import { defaultRoom, range } from './testing/defaultRoom'
 
 const options = { family: 'midnight', mode: 0, liars: STANDARD.liars, virtualMs: 240_000, mutant: null, blockIntervalMs: 2000, nodes: null, byzantine: null }
@@ -23,6 +25,15 @@ describe('the room mix', () => {
   it('forces a restart only where the authority was restored', () => {
     for (const { plan } of runs) expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
   })
+})
+
+it.each([
+  ['midnight', 20016],
+  ['chaos', 20038]
+])('recovers promptly when validators still abstain for an earlier call (%s, seed %i)', { tags: 'slow' }, (family, seed) => {
+  const { scenario, plan } = roomMixRun({ ...options, family, seed, byzantine: 0 })
+  const simulation = new Simulation(scenario, { vrf: MODEL_VRF, trustOwn: true }, {}, plan)
+  expect(() => simulation.run()).not.toThrow()
 })
 
 describe('its faults', () => {

@@ -38,6 +38,8 @@ export class Anchors {
   #unsaid: Transaction | null = null
   /** No anchor that this node has known is higher: who has a final block of this height has met them all. */
   newestHeight: number
+  /** The height of the last checkpoint taken since the node started, or 0. */
+  lastHeight = 0
 
   constructor(readonly desk: Desk) {
     this.newestHeight = desk.tree.final.height
@@ -66,6 +68,7 @@ export class Anchors {
   /** @param entry a block that is final by the anchor, or above it */
   #hold(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
     this.newestHeight = Math.max(this.newestHeight, height)
+    this.lastHeight = height
     this.#anchored = toHex(hash)
     this.held = transaction
     this.desk.rounds.anchor(entry, validators, block => carries(block, transaction), now)

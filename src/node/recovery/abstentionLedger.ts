@@ -1,5 +1,5 @@
 /** The abstentions (R13) that the authority has received, and which of them it may rely on. */
-import { GOODBYE, restsAt } from '../../core/consensus/rest'
+import { GOODBYE, restsAt, silences } from '../../core/consensus/rest'
 import type { Rest } from '../../core/consensus/rest'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
 import type { Genesis } from '../../core/schema'
@@ -32,6 +32,12 @@ export class AbstentionLedger {
   get(validator: string, round: number): Rest | null {
     const abstention = this.#abstentions.get(validator) ?? null
     return this.covers(abstention, round) ? abstention : null
+  }
+
+  /** An answer to an earlier call proves nothing in this round, but its author still does not vote. */
+  isSilenced(validator: string, round: number, checkpointHeight: number): boolean {
+    const abstention = this.#abstentions.get(validator)
+    return abstention !== undefined && abstention.until > checkpointHeight && silences(abstention, round, this.genesis)
   }
 
   /**

@@ -136,7 +136,7 @@ export class RecoveryCoordinator {
   #hasQuorum(now: number): boolean {
     const { rounds } = this.desk
     const set = rounds.setAt(rounds.round)
-    const canVote = (validator: string): boolean => this.#isPresent(validator, now) && this.ledger.get(validator, rounds.round) === null
+    const canVote = (validator: string): boolean => this.#isPresent(validator, now) && !this.ledger.isSilenced(validator, rounds.round, this.anchors.lastHeight)
     return set !== null && isQuorum(weightOf(set, canVote), set.total)
   }
 
