@@ -1,12 +1,14 @@
 /** A conflict from beginning to end between three real tabs: one has brought it, two have said what they think, the one that it is about sees what comes of it, with its proof (T068, T072–T075). */
+import { cp, rm } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
-import { status, waitForStatus } from './support/node'
+import { serverStatus, status, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
 import { reporter } from './support/report'
 import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
+import { waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 40_000
@@ -31,19 +33,16 @@ async function joined(): Promise<Page> {
   return page
 }
 
-beforeAll(async () => {
-  server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
-  pages = await Promise.all([joined(), joined(), joined()])
-})
-
-afterAll(async () => {
-  await Promise.all(contexts.map(context => context.close()))
+afterEach(async () => {
+  await Promise.all(contexts.splice(0).map(context => context.close()))
   await server?.stop()
 })
 
 describe('a conflict', () => {
   it('is brought in one tab, judged in others by keyboard, and decided for everybody', () =>
     report('conflict', async () => {
+      server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
+      pages = await Promise.all([joined(), joined(), joined()])
       const [twoFaced, judge, bringer] = pages as [Page, Page, Page]
       const { name } = await status(twoFaced)
       const conflicts = (page: Page) => page.getByRole('region', { name: 'Conflicts' })
@@ -97,5 +96,47 @@ describe('a conflict', () => {
         .getByRole('link', { name: /this conflict/ })
         .click()
       await twoFaced.getByRole('heading', { name: 'This holds' }).waitFor()
+    }))
+})
+
+describe('a discarded history', () => {
+  it('has its transfers resubmitted in one step', () =>
+    report('resubmission', async () => {
+      server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
+      const { port, dataDir } = server
+      const backup = `${dataDir}-backup`
+      onTestFinished(async () => void (await Promise.all([dataDir, backup].map(folder => rm(folder, { recursive: true, force: true })))))
+      await server.kill('SIGTERM')
+      await cp(dataDir, backup, { recursive: true })
+      server = await startServer({ port, dataDir })
+      const page = await joined()
+      pages = [page]
+      const { publicKey: to } = await serverStatus(server.url)
+      expect(await page.evaluate(intent => window.quorumble.submit(intent), { kind: 'transfer', to, amount: '7' })).toMatchObject({ ok: true })
+      await waitForStatus(page, 'a final transfer', each => each.mempool === 0, SOON_MS)
+      const { height } = await status(page)
+      await waitForStatus(page, 'a final transfer', each => each.finalHeight >= height, SOON_MS)
+
+      // The operator restarts from the backup, out of the tab's reach, and overtakes the tab.
+      await server.kill('SIGTERM')
+      server = await startServer({ dataDir: backup, args: ['--re-anchor'] })
+      await waitFor(
+        'a longer history',
+        () => serverStatus(server.url),
+        each => each.finalHeight > height + 4,
+        SOON_MS
+      )
+      await server.kill('SIGTERM')
+      server = await startServer({ port, dataDir: backup })
+
+      await page.setViewportSize({ width: 390, height: 844 })
+      await page.getByRole('button', { name: 'Join and resubmit my transfers' }).click({ timeout: JOIN_MS })
+      await page.getByText('Resubmitted: 1. Already in the room’s chain: 0. Not resubmitted: 0.').waitFor()
+      const transfers = async () => {
+        const { finalHeight } = await serverStatus(server.url)
+        const blocks = await page.evaluate(count => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble.block(i + 1))), finalHeight)
+        return blocks.flatMap(block => block.value?.transactionList ?? []).filter(({ kind }) => kind === 'transfer')
+      }
+      await waitFor('one transfer in the surviving chain', transfers, found => found.length === 1, SOON_MS)
     }))
 })

@@ -148,6 +148,9 @@
   {#if left}
     {#await PIECES.returning() then { default: Returning }}<Returning why={left} />{/await}
   {/if}
+  {#if session.tab.resubmission !== null}
+    {#await import('./components/Resubmission.svelte') then { default: Resubmission }}<Resubmission />{/await}
+  {/if}
   {#if session.live}
     {#await PIECES.notices() then { default: Notices }}<Notices />{/await}
   {/if}

@@ -10,6 +10,7 @@ import type { BlockAudit, BlockCheck } from './audit'
 import type { AlliancePurpose, AllianceTermsView } from './alliances'
 import type { MemeDraft, MemeInspection, MemePage, MemeView, ReactionName } from './memes'
 import type { RoomPast } from './past'
+import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceWish } from './space'
 import type { BlockDetail, Checkpoint, DryRunRow, Hex, MiningStatus, Status, Update } from './views'
 
@@ -215,6 +216,10 @@ export interface NodeApi {
    * start it anew, also after IMPORT_UNDONE. A key in the file replaces the one of this slot.
    */
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>>
+  /** What `resubmit` needs from a full node's chain. Call it before a start with `afresh`. */
+  ownHistory(): Promise<Result<DiscardedHistory>>
+  /** Waits for the room's chain, then signs the transfers that it lacks again. Call it once. */
+  resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>>
   /** Lets go of every block below the newest snapshot. @returns how many went */
   prune(): Promise<Result<number>>
   /** The tab is going away (`pagehide`): signs a Leave and hands it to the network at once, where that helps those who stay. */
@@ -239,11 +244,7 @@ export interface ProofApi {
 
 /** Faults a person may inject into the simulation on the first screen. Node indexes count from 0. */
 export type SimFault =
-  | { kind: 'offline'; node: number }
-  | { kind: 'online'; node: number }
-  | { kind: 'split'; left: number[] }
-  | { kind: 'heal' }
-  | { kind: 'drop'; milli: number }
+  { kind: 'offline'; node: number } | { kind: 'online'; node: number } | { kind: 'split'; left: number[] } | { kind: 'heal' } | { kind: 'drop'; milli: number }
 
 export interface SimStart {
   seed: number

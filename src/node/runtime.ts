@@ -3,10 +3,13 @@
  * promises, peers to serve, an agent, and blocks to show.
  */
 import { fromHex, toHex } from '../core/bytes'
+import { decode } from '../core/codec'
+import { Block } from '../core/schema'
 import type { Failure, Result } from '../core/result'
 import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import type { Failure as ApiFailure, Result as ApiResult, SharedCheckpoint, TransactionIntent } from '../bridge/api'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../bridge/views'
+import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
 import type { SpaceView, SpaceWish } from '../bridge/space'
 import { BlockDesk } from './blocks/blockDesk'
 import type { KeptChain } from './disk/keptChain'
@@ -37,6 +40,7 @@ import { miningView } from './views/miningView'
 import { miningLine, Narrator } from './views/narrator'
 import { agentsView, chainView, nameOf, roundView, statusView } from './views/views'
 import { apiFailure } from './wishes/refusals'
+import { readOwnHistory, resubmit } from './wishes/resubmission'
 import { askerOf, readWish } from './wishes/table'
 
 /** How long whoever leaves waits for somebody who has heard it. */
@@ -407,6 +411,31 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
         message => this.publish('tx', message)
       )
     )
+  }
+
+  ownHistory(): Promise<ApiResult<DiscardedHistory>> {
+    return this.wish(async () => ({ ok: true, value: await readOwnHistory({ core: this.#core, block: hash => this.#storedBlock(hash) }) }))
+  }
+
+  resubmit(discarded: DiscardedHistory): Promise<ApiResult<ResubmissionReport>> {
+    return this.wish(() =>
+      resubmit(
+        {
+          core: this.#core,
+          block: async (hash, height) => (await this.#storedBlock(hash)) ?? (await this.#blockDesk().old(height))?.block ?? null,
+          submit: intent => this.submit(intent),
+          now: () => this.timers.now(),
+          sleep: ms => new Promise(resolve => this.timers.after(ms, resolve))
+        },
+        discarded
+      )
+    )
+  }
+
+  async #storedBlock(hash: string): Promise<Block | null> {
+    const stored = await this.options.store.block(hash)
+    const block = stored === null ? null : decode(Block, stored.bytes)
+    return block?.ok === true ? block.value : null
   }
 
   /** The slice `social` is worked out only while somebody looks at it. */

@@ -20,6 +20,7 @@ import type { BlockAudit, BlockCheck } from '../bridge/audit'
 import { sendingChanged } from '../bridge/changedBlocks'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../bridge/memes'
 import type { RoomPast } from '../bridge/past'
+import type { DiscardedHistory, ResubmissionReport } from '../bridge/resubmission'
 import type { SpaceView, SpaceWish } from '../bridge/space'
 import type { BlockDetail, DryRunRow, EventView, MiningStatus, Status, Update } from '../bridge/views'
 import type { NodeContents } from '../node/disk/nodeFile'
@@ -236,6 +237,14 @@ export class NodeService implements NodeApi {
   async watchSocial(on: boolean): Promise<void> {
     this.#socialWatched = on
     await this.#node?.runtime.watchSocial(on)
+  }
+
+  ownHistory(): Promise<Result<DiscardedHistory>> {
+    return this.#ask(async () => this.#full?.ownHistory() ?? LIGHT)
+  }
+
+  resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>> {
+    return this.#ask(async () => this.#full?.resubmit(discarded) ?? LIGHT)
   }
 
   #ofAgent<T>(question: (agent: OwnAgent) => Promise<Result<T>>): Promise<Result<T>> {

@@ -38,6 +38,9 @@
   {#if words.do}
     <div class="actions">
       <button class={['button', why !== 'earlier' && 'primary']} type="button" onclick={go}>{words.do}</button>
+      {#if why === 'chain' && tab.role === 'full'}
+        <button class="button" type="button" disabled={tab.resubmission === 'running'} onclick={() => tab.rejoinAndResubmit()}>{r.resubmit}</button>
+      {/if}
       {#if keeps}<button class="button" type="button" disabled={working} onclick={save}>{working ? r.saving : r.save}</button>{/if}
     </div>
   {/if}

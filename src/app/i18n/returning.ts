@@ -1,4 +1,5 @@
 /** What is said to somebody whose room, or whose page, has gone on without this tab. */
+import type { ResubmissionReport } from '../../bridge/resubmission'
 import { byteSize } from '../logic/format'
 
 export const returningText = {
@@ -37,8 +38,19 @@ export const returningText = {
     text: 'The server of this page does not answer. What is open here goes on; this tab tells you when the server is back.',
     do: null
   },
+  resubmit: 'Join and resubmit my transfers',
   save: 'Save my key and chain',
   saving: 'Making the file…',
   saved: (bytes: number) => `Saved, ${byteSize(bytes)}. Whoever has this file can be you: keep it to yourself.`,
   fileName: (name: string) => `quorumble-${name}.node`
+}
+
+export const resubmissionText = {
+  heading: 'Your discarded transactions',
+  running: 'Checking which of your transfers the room’s chain lacks. Keep this page open.',
+  summary: ({ resubmitted, alreadyIncluded, failed }: ResubmissionReport) =>
+    `Resubmitted: ${resubmitted}. Already in the room’s chain: ${alreadyIncluded}. Not resubmitted: ${failed.reduce((sum, { count }) => sum + count, 0)}.`,
+  failed: (count: number, reason: string) => `${count} not resubmitted: ${reason}`,
+  nothing: 'The resubmission did not finish.',
+  close: 'Close'
 }

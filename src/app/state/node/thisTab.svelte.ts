@@ -2,6 +2,7 @@
 import type { NodeApi, Result, StartOptions, TransactionIntent } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/failure'
+import type { ResubmissionReport } from '../../../bridge/resubmission'
 import type { Status, Update } from '../../../bridge/views'
 import type { Bootstrap } from '../../bootstrap'
 import type { RtcWire } from '../../rtcWire'
@@ -56,6 +57,8 @@ export class ThisTab implements AskableNode {
   wish = $state.raw<TransactionIntent | null>(null)
   /** Further nodes in this tab; null before somebody has opened the screen that starts them, whose code they are. */
   extras = $state.raw<ExtraNodes | null>(null)
+  /** The state of `rejoinAndResubmit`, until the user dismisses it. */
+  resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
   /** Storage has failed the start or is holding it up, which a starting node reports as a warning. */
   readonly blockedByStorage = $derived(
@@ -209,6 +212,15 @@ export class ThisTab implements AskableNode {
     if (where === 'room') this.#around.settings.change({ room: null, network: null })
     await this.#end()
     await this.#start(++this.#run, null, { afresh: where === 'chain' })
+  }
+
+  /** Rejoins the room's chain and resubmits this agent's discarded transfers. */
+  async rejoinAndResubmit(): Promise<void> {
+    if (this.resubmission === 'running') return
+    this.resubmission = 'running'
+    const history = await this.ask(api => api.ownHistory())
+    if (history.ok) await this.rejoin('chain')
+    this.resubmission = history.ok ? await this.ask(api => api.resubmit(history.value)) : history
   }
 
   /** Ends the node; identity and chain stay on disk. */
