@@ -55,6 +55,8 @@ export interface StartOptions {
    * The room has gone on without this node (`Status.parted`): lets go of the chain on the disk, and learns that of the room's authority. Key and promises stay. The person was asked before.
    */
   afresh: boolean
+  /** Lets a restored key vote again at heights where it may have signed. Part of a forced restart. */
+  reopenHeights?: boolean
   /** The identity slot that this tab had, as `Started` named it: it stays the same agent. Left out or null: the first free one. */
   place?: string | null
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */

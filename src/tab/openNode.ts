@@ -85,6 +85,8 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
     if (options.afresh) await store.forgetChain()
     // Whatever it finds, this node's own chain is still there.
     else if (options.networkId === null && slot?.slot === 0) await takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
+    // In the same opening as the votes: the next one would compare with the mark and close them again.
+    if (options.reopenHeights) await store.reopenHeights()
     return readDisk(store, networkId, options, missing, tell)
   }
   const { kept, checkpoint } = await wait.for(read()).catch(async (error: unknown) => {

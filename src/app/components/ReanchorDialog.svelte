@@ -3,6 +3,7 @@
   import { pauseText } from '../i18n/pause'
   import { useApp } from '../context'
   import { presentAndMissing, quorumGone } from '../logic/governance'
+  import { isSilentAuthority } from '../logic/silentAuthority'
   import Dialog from './Dialog.svelte'
 
   /** Lets the authority force a restart of a stalled room, after stating the risk. */
@@ -36,6 +37,7 @@
     <p>{present.length === 0 ? text.alone : text.present(names(present))}</p>
     <ul class="stack">
       {#each text.effects as sentence (sentence)}<li>{sentence}</li>{/each}
+      {#if status !== null && isSilentAuthority(status)}<li>{text.ownKey}</li>{/if}
     </ul>
     <p>{text.advice}</p>
     <p class="error" role="alert">{error}</p>

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { FamilyRules } from '../../bridge/views'
 import { NO_SERVER, type Bootstrap } from '../bootstrap'
 import { quorumbleConsole } from '../console'
@@ -324,4 +324,25 @@ describe('seedOf', () => {
     expect(seedOf('?seed=7f3')).toBe(0x7f3)
     expect(seedOf('?seed=zz')).toBeLessThan(2 ** 32)
   })
+})
+
+it.each([
+  ['follows the server to a new room as a newcomer', null, 'bb'],
+  ['stays in its room if it was registered meanwhile', 3, 'aa']
+])('a hidden tab, whose view still shows the link to the server, %s', async (_, registeredLater, expected) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const server = { ...SERVER }
+  const [status, slices] = [worlds.live.status(), worlds.live.slices()]
+  let registeredAt = null
+  worlds.live.status = () => ({ ...status, networkId: server.networkId, seat: { ...status.seat, registeredAt } })
+  worlds.live.slices = () => ({ ...slices, status: worlds.live.status(), peers: [{ ...slices.peers[0], transport: 'websocket' }] })
+  const { tab } = session(server)
+  await tab.join()
+  await tab.setVisible(false)
+  registeredAt = registeredLater
+  server.networkId = 'bb'.repeat(32)
+  await vi.advanceTimersByTimeAsync(20_000)
+  expect(worlds.options.networkId).toBe(expected.repeat(32))
+  await tab.stop()
 })

@@ -14,7 +14,7 @@ const NEWER_LINK_MS = 3000
 /** What is known of the node when the server is looked at. */
 interface Present {
   networkId: Hex
-  /** When the link to a server was made, ms; null: there is none. */
+  /** When the link to a server was made, ms; null: there is none, or it is unknown. */
   linkedAt: number | null
   /** The newest rules that this page knows; null: not told yet. */
   knownRules: number | null

@@ -5,6 +5,7 @@ import { messageOf } from '../../../bridge/failure'
 import type { ResubmissionReport } from '../../../bridge/resubmission'
 import type { Status, Update } from '../../../bridge/views'
 import type { Bootstrap } from '../../bootstrap'
+import { isSilentAuthority } from '../../logic/silentAuthority'
 import type { RtcWire } from '../../rtcWire'
 import { NodeState } from '../nodeState.svelte'
 import type { Room } from '../settings.svelte'
@@ -87,6 +88,7 @@ export class ThisTab implements AskableNode {
   /** Of several starts only the last one counts. */
   #run = 0
   #wasSuspended = false
+  #isVisible = true
   readonly #questions = new Questions()
   readonly #listeners = new Set<(update: Update) => void>()
 
@@ -116,8 +118,16 @@ export class ThisTab implements AskableNode {
   }
 
   async submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
+    // The console may pass anything.
+    const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
+    const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
     if (result.ok) this.wish = intent
+    // A checkpoint alone does not help while this tab's key is barred from voting.
+    if (before !== null && isSilentAuthority(before) && this.live) {
+      await this.#end()
+      await this.#start(++this.#run, null, { reopenHeights: true })
+    }
     return result
   }
 
@@ -234,6 +244,7 @@ export class ThisTab implements AskableNode {
   }
 
   async setVisible(visible: boolean): Promise<void> {
+    this.#isVisible = visible
     this.extras?.setVisible(visible)
     await this.query(api => api.setVisible(visible))
   }
@@ -265,7 +276,7 @@ export class ThisTab implements AskableNode {
   async #start(
     run: number,
     name: string | null,
-    { forget = null, afresh = false, temporary }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary'>> = {}
+    { forget = null, afresh = false, temporary, reopenHeights }: Partial<Pick<StartOptions, 'forget' | 'afresh' | 'temporary' | 'reopenHeights'>> = {}
   ): Promise<void> {
     this.#requestedName = name
     this.failure = null
@@ -300,6 +311,7 @@ export class ThisTab implements AskableNode {
         forget,
         afresh,
         temporary,
+        reopenHeights,
         place: this.#around.settings.place,
         page: this.#around.page
       })
@@ -348,13 +360,19 @@ export class ThisTab implements AskableNode {
     // The moment at which there is something to lose. Where the browser asks the person, it is the one who has just pressed the button.
     void this.#around.keepData?.().catch(() => false)
     this.#remember(status, place)
-    // A tab that the old room never registered has nothing to lose, so it follows without asking.
-    const followIfNewcomer = () => void (this.view.status?.seat.registeredAt === null && this.rejoin('room'))
-    this.#watch.begin(() => this.#present, followIfNewcomer)
+    const onNewRoom = () => void this.#followIfNewcomer()
+    this.#watch.begin(() => this.#present, onNewRoom)
     this.#instead.close()
     this.social.resume()
     this.agent.resume(status)
     void this.key.look()
+  }
+
+  /** A tab that the old room never registered has nothing to lose, so it follows without asking. */
+  async #followIfNewcomer(): Promise<void> {
+    // The view of a hidden tab may predate its registration.
+    const status = await this.query(api => api.status())
+    if (status?.seat.registeredAt === null) await this.rejoin('room')
   }
 
   #remember({ name, networkId }: Status, place: string | null): void {
@@ -371,7 +389,8 @@ export class ThisTab implements AskableNode {
     const { room } = this.#around.settings
     if (status === null || this.server === null || (this.server.networkId === null && room === null)) return null
     const ages = peers.flatMap(({ sinceS, transport }) => (transport === 'websocket' ? [sinceS] : []))
-    const linkedAt = ages.length === 0 ? null : updatedAt - 1000 * Math.min(...ages)
+    // A hidden tab gets no updates, so its view may show a link that has closed since.
+    const linkedAt = ages.length === 0 || !this.#isVisible ? null : updatedAt - 1000 * Math.min(...ages)
     return { networkId: status.networkId, linkedAt, knownRules: info?.knownRules ?? null, room }
   }
 

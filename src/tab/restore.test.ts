@@ -1,0 +1,61 @@
+/** The page's session over a real node service, without a worker between them. */
+import 'fake-indexeddb/auto'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { patience } from '../../scripts/lib/pace.mjs'
+import { NO_SERVER } from '../app/bootstrap'
+import { AgentPrograms } from '../app/state/node/agentPrograms'
+import { ThisTab } from '../app/state/node/thisTab.svelte'
+import { Settings } from '../app/state/settings.svelte'
+import { fakeStorage } from '../app/testing/fakeStorage'
+import { exportNode } from '../node/disk/nodeFile'
+import { storedIdentity } from '../node/disk/storedIdentity'
+import { NodeService } from './nodeService'
+import { openSlotStore } from './openStore'
+
+const POLL = { timeout: patience(45_000), interval: 100 }
+
+function newTab() {
+  const storage = fakeStorage()
+  const around = {
+    backend: { openNode: () => ({ api: new NodeService(Promise.resolve(null)), onFailure: () => undefined, close: () => undefined }) },
+    bootstrap: async () => NO_SERVER,
+    rtcWire: async () => null,
+    programs: async () => new AgentPrograms(storage),
+    page: { secureContext: true, origin: 'http://localhost' },
+    settings: new Settings(storage, '')
+  }
+  return new ThisTab(around, { open: async () => undefined, close: () => undefined })
+}
+
+/** Earlier releases exported only the height up to which the key had signed, without its votes. */
+async function oldMidBlockExport(networkId) {
+  const { store, slot } = await openSlotStore(networkId)
+  const { final } = await store.load()
+  await store.replaceIdentity(await storedIdentity(store), { height: final.height + 1, promises: 99 })
+  const file = await exportNode(store, { kind: 'plain' })
+  await store.erase()
+  await store.close()
+  await slot.release()
+  return file.value
+}
+
+it('continues from an old mid-block export after a forced restart', { tags: 'slow', timeout: patience(120_000) }, async () => {
+  vi.stubGlobal('navigator', {})
+  vi.stubGlobal('__APP_VERSION__', 'test')
+  const tab = newTab()
+  onTestFinished(() => tab.stop())
+  const status = () => tab.api.status()
+  await tab.join()
+  expect(tab.failure).toBeNull()
+  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(0)
+  const { networkId, publicKey } = await status()
+  await tab.stop()
+
+  const imported = await new NodeService(Promise.resolve(null)).importNode(await oldMidBlockExport(networkId), null)
+  await tab.join()
+  await expect.poll(async () => (await status()).paused, POLL).not.toBeNull()
+  expect(await status()).toMatchObject({ publicKey, finalHeight: imported.value.finalHeight })
+
+  expect(await tab.submit({ kind: 'reanchor' })).toMatchObject({ ok: true })
+  await expect.poll(async () => (await status()).finalHeight, POLL).toBeGreaterThan(imported.value.finalHeight + 1)
+})
