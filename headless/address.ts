@@ -1,6 +1,7 @@
 /** Under which address a client reached us: what a tab dials to get to the relay. */
 import { isIP } from 'node:net'
-import type { IncomingHttpHeaders } from 'node:http'
+import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
+import { isOwnAddress } from '../src/platform/headless/ownAddress'
 
 /** A DNS name has at most 253 characters, an IPv6 address fewer. */
 const MAX_HOST_LENGTH = 253
@@ -29,6 +30,17 @@ export function requestedAddress(headers: IncomingHttpHeaders): RequestedAddress
   const wellFormed = match?.[1] ? isIP(host) === 6 : isIP(host) === 4 || (DNS_NAME.test(host) && !/^[\d.]+$/.test(host))
   if (host.length > MAX_HOST_LENGTH || !wellFormed || port < 1 || port > 65_535) return null
   return { host: host.toLowerCase(), port, secure }
+}
+
+/**
+ * Whether the client runs on this machine. Behind a reverse proxy on this machine, the forwarded
+ * addresses decide.
+ */
+export function isLocalClient({ socket, headers }: IncomingMessage): boolean {
+  const forwarded = String(headers['x-forwarded-for'] ?? '').match(/[^\s,]+/g) ?? []
+  // Some proxies append the client's port.
+  const hosts = forwarded.map(entry => entry.replace(/^\[(.*)\](?::\d+)?$|^([\d.]+):\d+$/, '$1$2'))
+  return [socket.remoteAddress ?? '', ...hosts].every(isOwnAddress)
 }
 
 /** What a tab dials, e.g. `/dns4/class.example/tcp/443/tls/ws/p2p/12D3Koo…`. */

@@ -27,7 +27,7 @@ import { StartError } from './options'
 import { checkRecovery, recoveryWarnings } from './recoveryOptions'
 import { findRoom } from './rooms'
 import type { ServerOptions } from './options'
-import type { OpenedNode } from './server'
+import type { OpenedNode, OpenOptions } from './server'
 import { unheeded } from './unheeded'
 import { version } from './version'
 import { writeDown } from './writeDown'
@@ -39,7 +39,7 @@ const SALT_BYTES = 32
  * @param around what the node's network is wrapped in; left out: nothing
  * @throws StartError for a room that cannot be read or is another one, and a recording that has no place
  */
-export async function openNode(store: NodeStore, options: ServerOptions, around: (network: Network) => Network = network => network): Promise<OpenedNode> {
+export async function openNode(store: NodeStore, options: OpenOptions, around: (network: Network) => Network = network => network): Promise<OpenedNode> {
   const onInput = options.record === null ? undefined : writeDown(options.record)
   await openServerKey(store, options)
   const identity = await store.identity(freshServerIdentity)
@@ -60,7 +60,8 @@ export async function openNode(store: NodeStore, options: ServerOptions, around:
     networkId,
     listenPort: 0,
     announce: announced(options),
-    relays: room?.relays
+    relays: room?.relays,
+    isLocalPort: options.isLocalPort
   })
   const fast = createNodeFast()
   const runtime: RuntimeOptions = {

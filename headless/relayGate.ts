@@ -8,6 +8,7 @@ import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
+import { isLocalClient } from './address'
 
 export interface RelayLimits {
   maxSockets: number
@@ -38,6 +39,7 @@ const CONNECT_TIMEOUT_MS = 5_000
 export class RelayGate {
   private readonly sockets = new Map<Duplex, string>()
   private readonly perAddress = new Map<string, number>()
+  private readonly localPorts = new Set<number>()
   private closed = false
 
   /** @param relayPort the listener's port on loopback, null while it is not up */
@@ -49,6 +51,11 @@ export class RelayGate {
   /** Sockets that are open now. */
   get size(): number {
     return this.sockets.size
+  }
+
+  /** Whether the connection that reaches the listener from this source port carries a local client. */
+  isLocalPort(port: number): boolean {
+    return this.localPorts.has(port)
   }
 
   /** For `server.on('upgrade')`. Answers by HTTP when it refuses. */
@@ -90,11 +97,16 @@ export class RelayGate {
 
   private splice(request: IncomingMessage, client: Socket, head: Buffer, port: number): void {
     const relay = connect({ host: '127.0.0.1', port, timeout: CONNECT_TIMEOUT_MS })
+    const isLocal = isLocalClient(request)
     const end = (): void => {
       client.destroy()
       relay.destroy()
     }
     relay.once('connect', () => {
+      const sourcePort = relay.localPort!
+      // An entry outlives its socket, because libp2p sees the close later. Ports bound the set.
+      if (isLocal) this.localPorts.add(sourcePort)
+      else this.localPorts.delete(sourcePort)
       relay.setTimeout(0)
       client.setTimeout(this.limits.idleTimeoutMs, end)
       relay.write(requestHead(request))

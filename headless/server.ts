@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views'
 import { openLevelStore } from '../src/platform/headless/levelStore'
 import { marksInFolder } from '../src/platform/headless/markFiles'
+import type { RelayNodeInit } from '../src/platform/headless/relayNode'
 import type { ClassHands } from '../src/node/classroom/classHost'
 import { markName } from '../src/node/disk/markName'
 import { StoreError } from '../src/node/ports'
@@ -35,8 +36,10 @@ export interface OpenedNode {
   hands?: ClassHands
 }
 
+export type OpenOptions = ServerOptions & Pick<RelayNodeInit, 'isLocalPort'>
+
 /** Starts a node on this store; the node closes the store when it stops. */
-export type OpenNode = (store: NodeStore, options: ServerOptions) => Promise<OpenedNode>
+export type OpenNode = (store: NodeStore, options: OpenOptions) => Promise<OpenedNode>
 
 export interface RunningServer {
   port: number
@@ -58,6 +61,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   let opened: OpenedNode | null = null
   const node = (): HeadlessNode | null => opened?.node ?? null
   const gate = new RelayGate(() => opened?.relayPort ?? null)
+  const openBehindGate: OpenNode = (store, roomOptions) => openNode(store, { ...roomOptions, isLocalPort: port => gate.isLocalPort(port) })
   const files = await loadStaticFiles(dist)
   const metrics = createMetrics(node, () => gate.size)
   let secret: string | null = null
@@ -79,7 +83,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
     const change = changing.then(async () => {
       await closeRoom()
       await afterClosing?.()
-      serve(await openOn(await openStore(roomOptions), roomOptions, openNode), roomOptions)
+      serve(await openOn(await openStore(roomOptions), roomOptions, openBehindGate), roomOptions)
     })
     changing = change.catch(() => undefined)
     return change
@@ -104,7 +108,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   const port = await front.listen(options.host, options.port)
   let started: OpenedNode
   try {
-    started = await openOn(await openStore(options), options, openNode)
+    started = await openOn(await openStore(options), options, openBehindGate)
     secret = await teacherKey(options.dataDirectory).catch(async (error: unknown) => {
       await started.node.stop()
       throw error

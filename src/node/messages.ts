@@ -75,7 +75,8 @@ export type Input =
   | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
   /** The answer to an effect `request`; a failure when it timed out, was refused or did not pass ingress. */
   | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
-  | { type: 'links'; peers: readonly PeerId[] }
+  /** `local` lists the peers that are known to run on this machine. */
+  | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
   /** The store has decided on an effect `store`; null: it failed, so abstain. */
   | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
   | { type: 'submit'; id: number; intent: Intent }

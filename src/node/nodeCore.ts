@@ -355,6 +355,7 @@ export class NodeCore {
         return this.#takeReply(input.id, input.from, input.result, now)
       case 'links':
         desk.touchAt = 0
+        desk.peers.local = input.local ?? []
         this.#contact.takeLinks(input.peers, now)
         return this.#own.resubmitSoon()
       case 'stored':

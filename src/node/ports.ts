@@ -22,6 +22,8 @@ export interface PeerLink {
   transport: LinkTransport
   /** Milliseconds since 1970. */
   since: number
+  /** Set if the link is known to stay on this machine. */
+  isLocal?: true
 }
 
 export interface NetworkHandlers {

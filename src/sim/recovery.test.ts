@@ -57,6 +57,19 @@ describe('a server that is cut off from the majority', () => {
     expectOneChain(room, range(0, 4))
   })
 
+  it.each([
+    ['does not count a peer on its own machine', ['1'], 0],
+    ['counts a peer on another machine', [], 1]
+  ])('%s towards --anchor-after', (_, local, checkpoints) => {
+    // Two abstentions of seven are too few for automatic recovery.
+    const room = votingRoom(7, { anchorAfterMs: 30_000 })
+    room.sim.split([0, 1])
+    room.sim.split([2, 3])
+    room.sim.give(0, { type: 'links', peers: ['1'], local })
+    room.pass(60)
+    expect(room.checkpoints).toHaveLength(checkpoints)
+  })
+
   it('does not recover from an old copy of its database', () => {
     const room = defaultRoom(6)
     room.pass(10)

@@ -208,7 +208,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   protected onLinks(links: PeerLink[]): void {
-    this.input({ type: 'links', peers: this.links.take(links) })
+    const local = links.filter(link => link.isLocal).map(link => link.peerId)
+    this.input({ type: 'links', peers: this.links.take(links), ...(local.length > 0 && { local }) })
   }
 
   protected beat(): void {

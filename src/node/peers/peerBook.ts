@@ -38,6 +38,8 @@ const LONG_WAY = 64
 const MAX_SKIP = 16
 
 export class PeerBook {
+  /** The peers that are known to run on this machine. */
+  local: readonly PeerId[] = []
   readonly #notes = new Map<PeerId, PeerNote>()
   /** The first of the same notes by public key: nothing keeps two peers from naming the same one. */
   readonly #byKey = new Map<string, PeerNote>()

@@ -16,16 +16,17 @@ export class ForcedRestartTimer {
   }
 
   /**
-   * Time counts only while a full node has completed the handshake: a node without one may itself
-   * be cut off. A peer that is ahead resets the timer until its claim is disproved, except by one
-   * block, which is never put to the test.
+   * Time counts only while a full node on another machine has completed the handshake: a node
+   * without one may itself be cut off. A peer that is ahead resets the timer until its claim is
+   * disproved, except by one block, which is never put to the test.
    * @param listenMs how long a new peer gets to show that the room has moved on
    */
   hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {
     const { peers, tree } = this.desk
     if (peers.size > this.#peers.count) this.#peers.joinedAt = now
     this.#peers.count = peers.size
-    const isCounting = isStuck && peers.all().some(peer => peer.publicKey !== null && !peer.light) && peers.furthest(tree.final.height) <= 1
+    const isConnected = peers.all().some(({ peer, publicKey, light }) => publicKey !== null && !light && !peers.local.includes(peer))
+    const isCounting = isStuck && isConnected && peers.furthest(tree.final.height) <= 1
     this.#since = isCounting ? (this.#since ?? now) : null
     return this.#since !== null && now >= this.#since + this.timeoutMs && now >= this.#peers.joinedAt + listenMs
   }

@@ -1,13 +1,16 @@
 import { setMaxListeners } from 'node:events'
 import './polyfills'
 import { circuitRelayServer } from '@libp2p/circuit-relay-v2'
+import type { Connection } from '@libp2p/interface'
 import { webSockets } from '@libp2p/websockets'
 import type { Network } from '../../node/ports'
 import { createNode } from '../libp2p/createNode'
 import { Libp2pNetwork } from '../libp2p/libp2pNetwork'
+import { transportOf } from '../libp2p/linkKeeper'
 import { MAX_RELAY_CONNECTIONS, MAX_RELAYED_STREAMS, MAX_RESERVATIONS } from '../libp2p/limits'
 import { throughRelays } from '../libp2p/tabNode'
 import { freePort } from './freePort'
+import { isOwnAddress } from './ownAddress'
 
 /** Only the server in front of us connects to it; the outside never does. */
 const LOOPBACK = '127.0.0.1'
@@ -24,6 +27,8 @@ export interface RelayNodeInit {
   announce: string[]
   /** Multiaddrs of other servers' relays, whose room this is, too; left out: none. */
   relays?: readonly string[]
+  /** Whether the front server's connection from this source port carries a client on this machine. */
+  isLocalPort?: ((port: number) => boolean) | undefined
 }
 
 export interface RelayNode {
@@ -71,7 +76,15 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
     reservations: { reserve: async relay => others?.reserve(relay) },
     webrtc: false,
     directory: true,
+    isLocal: connection => isLocal(connection, init),
     rtc: () => ({ dataPath: 'none', peerConnectionsMade: 0 })
   })
   return { network, listenPort, localAddress: `/ip4/${LOOPBACK}/tcp/${listenPort}/ws/p2p/${network.peerId}` }
+}
+
+/** Clients all arrive from loopback through the front server, so only their port tells them apart. */
+function isLocal(connection: Connection, { isLocalPort }: RelayNodeInit): boolean {
+  const [host, port] = connection.remoteAddr.getComponents()
+  const isClient = connection.direction === 'inbound' && transportOf(connection) === 'websocket'
+  return isClient ? isLocalPort?.(Number(port?.value)) === true : isOwnAddress(host?.value ?? '')
 }

@@ -40,6 +40,8 @@ export interface Libp2pNetworkInit {
   webrtc: boolean
   /** Tell those who ask which peers are here: the relay's job. */
   directory: boolean
+  /** Whether a connection stays on this machine. Only a server can tell. */
+  isLocal?(connection: Connection): boolean
   /** How WebRTC data reaches this node, and how many peer connections were made for it so far. */
   rtc(): Pick<NetworkInfo, 'dataPath' | 'peerConnectionsMade'>
 }
@@ -138,7 +140,7 @@ export class Libp2pNetwork implements Network {
       const transport = transportOf(connection)
       const link = links.get(peerId + transport)
       if (connection.status !== 'open' || !this.#members.has(peerId) || (link && link.since <= connection.timeline.open)) continue
-      links.set(peerId + transport, { peerId, transport, since: connection.timeline.open })
+      links.set(peerId + transport, { peerId, transport, since: connection.timeline.open, ...(this.#init.isLocal?.(connection) && { isLocal: true }) })
     }
     return [...links.values()]
   }
