@@ -1,0 +1,94 @@
+/**
+ * Stored and public names may be added but never removed or renamed.
+ * `UPDATE_VECTORS=1 npx vitest run scripts/publicNames.test.ts` records new names and drops none.
+ */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { expect, it } from 'vitest'
+import { ENDPOINTS } from '../headless/endpoints'
+import { createMetrics } from '../headless/metrics'
+import { EXAMPLES, PRESETS } from '../src/agent/config/presets'
+import { CONFIG_KEYS, pathOf } from '../src/agent/config/schema'
+import { LESSONS } from '../src/app/lab/lessons/lessons'
+import { LEVELS } from '../src/app/lab/levels/levels'
+import { pageOf } from '../src/app/lab/pages'
+import { parseRoute } from '../src/app/routes'
+import { FAMILIES } from '../src/core/families/registry'
+import { MESSAGES } from '../src/core/wire'
+import { AS_WRITTEN } from '../src/sim/asWritten/index'
+import { MUTANTS } from '../src/sim/mutants'
+import { RECOVERY_MUTANTS } from '../src/sim/recoveryMutants'
+import { HABIT_NAMES } from '../src/sim/visitors/visits'
+import { collectFromRoots, collectFromSources } from './lib/publicNames'
+
+const REPOSITORY = fileURLToPath(new URL('..', import.meta.url))
+const FILE = new URL('../vectors/publicNames.json', import.meta.url)
+
+function collectFromTables(add) {
+  const metrics = createMetrics(
+    () => null,
+    () => 0
+  ).getMetricsAsArray()
+  const tables = {
+    routes: ENDPOINTS.map(({ method, path }) => `${method} ${path.replace(/<[^>]*>/g, '{}')}`),
+    metrics: metrics
+      .filter(({ name }) => name.startsWith('quorumble_'))
+      .flatMap(({ name, labelNames }) => [name, ...labelNames.map(label => `${name}{${label}}`)]),
+    toml: CONFIG_KEYS.flatMap(key => [pathOf(key), ...key.aliases, ...(key.kind.options ?? []).map(option => `${pathOf(key)}=${option}`)]),
+    presets: [...PRESETS, ...EXAMPLES],
+    modes: FAMILIES.flatMap(({ name, modes }) => modes.map(mode => `${name}:${mode}`)),
+    parameters: FAMILIES.flatMap(({ name, parameters }) => Object.keys(parameters.fields).map(field => `${name},${field}`)),
+    messages: Object.keys(MESSAGES),
+    mutants: [...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name),
+    flawedRules: AS_WRITTEN.map(({ id }) => id),
+    visitors: HABIT_NAMES,
+    // Progress in localStorage is keyed by these names.
+    levels: LEVELS.map(({ name }) => name),
+    lessons: LESSONS.map(({ name }) => name)
+  }
+  for (const [group, names] of Object.entries(tables)) for (const name of names) add('tables', group, name)
+}
+
+const flatten = names =>
+  Object.entries(names).flatMap(([category, groups]) => Object.entries(groups).flatMap(([group, list]) => list.map(name => [category, group, name])))
+
+/** One line per group, sorted. */
+function format(entries) {
+  const names = new Map()
+  for (const [category, group, name] of entries) {
+    const groups = names.get(category) ?? new Map()
+    names.set(category, groups.set(group, (groups.get(group) ?? new Set()).add(name)))
+  }
+  const block = (map, indent, show) =>
+    `{\n${[...map.keys()]
+      .sort()
+      .map(key => `${indent}  ${JSON.stringify(key)}: ${show(map.get(key))}`)
+      .join(',\n')}\n${indent}}`
+  return `${block(names, '', groups => block(groups, '  ', list => JSON.stringify([...list].sort())))}\n`
+}
+
+it('keeps every recorded stored or public name', () => {
+  const current = []
+  const add = (...entry) => current.push(entry)
+  collectFromRoots(REPOSITORY, add)
+  collectFromSources(REPOSITORY, add)
+  collectFromTables(add)
+  const recorded = flatten(JSON.parse(readFileSync(FILE, 'utf8')))
+  if (process.env.UPDATE_VECTORS === '1') writeFileSync(FILE, format([...recorded, ...current]))
+  const present = new Set(current.map(entry => entry.join(' > ')))
+  const missing = recorded.map(entry => entry.join(' > ')).filter(name => !present.has(name))
+  expect(missing, 'Stored or public names are missing. Restore them, or keep them as aliases').toEqual([])
+})
+
+const ID = 'ab'.repeat(32)
+
+it.each([
+  ...['', 'chain', 'chain/block/7', 'experiment', 'lab', 'node', 'miner', 'alliances', 'proof', 'proof/head', 'agent', 'agent/shared/abc'],
+  ...['learn', 'learn/concepts', 'learn/messages', 'learn/messages/vote', 'memes', 'memes/gallery', `memes/meme/${ID}`, `memes/remix/${ID}`, `room/${ID}`]
+])('recognises the address #/%s', path => {
+  expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
+})
+
+it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])('recognises the address #/lab/%s', path => {
+  expect(pageOf(path)).not.toEqual(pageOf('no-such-page'))
+})
