@@ -1,47 +1,65 @@
 /**
- * "Who may import whom" of docs/ARCHITECTURE.md, as rules. Each layer names all that it may import; everything else is an error.
- * Type-only imports vanish in the build, so a layer that may see another's types only is told apart by `dependencyTypesNot`.
+ * Enforces the import rules in docs/ARCHITECTURE.md. Each layer lists everything that it may
+ * import, and any other import is an error. Type-only imports disappear in the build, so a layer
+ * can be restricted to another layer's types with `dependencyTypesNot`.
  */
 
-/** Test files and contract suites may reach for whatever they test; they are never part of a bundle. */
+/** Tests are never bundled, so they may import whatever they test. */
 const TESTS = '[.]test[.]ts$'
-/** Command line drivers of the simulator: they start threads and print. */
+/** The simulator's command-line entry points, which start threads and print output. */
 const SIM_DRIVERS = '^src/sim/(cli|fuzz|testing/defaultRoom)[.]ts$'
 
 const npm = (/** @type {string[]} */ ...names) => names.map(name => `^node_modules/${name}`)
-/** Hashing, signature and codec libraries; `buffer` is the shim that the codec library wants (as npm package, or built into Node). */
+/**
+ * Hashing, signature and codec libraries. The codec library needs `buffer`, either as the npm
+ * package or as Node's built-in module.
+ */
 const CORE_LIBRARIES = [...npm('@noble/(ciphers|ed25519|hashes)/', '@chainsafe/(ssz|persistent-merkle-tree|as-sha256)/', 'buffer/'), '^buffer$']
-/** Gossip names a message by its hash, at once: hence a synchronous one beside libp2p. */
+/** libp2p, plus a hash library because gossip must compute message ids synchronously. */
 const P2P_LIBRARIES = npm('libp2p/', '@libp2p/', '@multiformats/', '@noble/hashes/')
-/** `bytes` is hex and comparison, `generationMap` the bounded map of every cache. */
+/**
+ * The core helpers that adapters may use: `bytes` for hex and comparison, and `generationMap` for
+ * bounded caches.
+ */
 const CORE_FOR_ADAPTERS = ['^src/core/bytes[.]ts$', '^src/core/crypto/generationMap[.]ts$']
-/** What every store does within a transaction, the vote guard (R6) included; the adapters bring the transactions. */
+/**
+ * Store logic shared by all backends, including the vote guard (R6). The adapters supply the
+ * database transactions.
+ */
 const STORE = '^src/node/store/'
-/** One schema value is at once the type: "core types" of the table. */
+/** Each schema is both a value and a type, so it counts as "core types" in the import rules. */
 const SCHEMA = '^src/core/schema[.]ts$'
-/** What the configuration of an agent is checked by: bounds, names and personalities are core's, and there is one definition of each. */
+/**
+ * The core definitions (limits, names and personalities) that validate an agent's configuration.
+ */
 const RULES_OF_CONFIG = '^src/core/(limits|result|names|bytes|taste/personalities)[.]ts$'
-/** What a script sees, and how much memory it has to look at it. */
+/** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
-/** The interpreter that people's scripts run in. */
+/** The interpreter that runs user scripts. */
 const SANDBOX_LIBRARIES = npm('quickjs-emscripten-core/', '@jitl/quickjs-wasmfile-release-sync/')
-/** The shapes that page and node agree on: view slices, intents, answers. */
+/** The types shared by the page and the node: view slices, intents and replies. */
 const BRIDGE_TYPES = ['^src/bridge/(views|api|audit|hex|memes|alliances|conflicts|space|classroom|past)[.]ts$']
-/** What a page asks of the lab and gets from it, and the link that holds it: one definition for both. */
+/** The lab's requests, replies and link format, which the page and the simulator share. */
 const LAB = '^src/bridge/lab(Link)?[.]ts$'
-/** The interfaces between a node and its platform, and how a peer's id names its key; the clock's is apart because pure drivers need it alone. */
+/**
+ * The interfaces between a node and its platform, and the mapping from peer ids to keys. The clock
+ * has its own file because pure drivers need nothing else.
+ */
 const PORTS = '^src/node/(ports|clock|peerIds|plots/plotDisk)[.]ts$'
 /** Signs with our own variable-time curve, for simulations and tests. */
 const INSECURE_SIGNER = '^src/core/crypto/insecureSigner[.]ts$'
-/** Entry points that start the simulator: its worker, and the dispatcher behind `quorumble sim`. */
+/**
+ * The entry points that start the simulator: its worker and the dispatcher behind `quorumble sim`.
+ */
 const SIM_STARTERS = '^(workers/sim[.]worker|headless/command)[.]ts$'
-/** Adapters that need Node itself. */
+/** Adapters that depend on Node.js. */
 const HEADLESS = '^src/platform/(headless/|crypto/nodeFast[.]ts$)'
-/** The one file of the page that wires the rtc bridge. */
+/** The only file in the page that connects the WebRTC bridge. */
 const RTC_WIRE = '^src/app/[^.]*rtcWire[.]ts$'
 
 /**
- * One row of the table: a layer may import `to` (values and types), `types` (types only), Node's own modules if it says so, and nothing else.
+ * Builds the rules for one layer. The layer may import `to` (values and types), `types` (types
+ * only) and, if `node` is set, Node's built-in modules.
  * @param {string} name
  * @param {string} comment
  * @param {{path: string, pathNot?: string[]}} from

@@ -1,19 +1,24 @@
 // @ts-check
-/** Budgets for the gzipped files that a visitor downloads. They catch accidents: raise one, with a reason, rather than contort the code. */
+/**
+ * Size budgets for the gzipped files that a visitor downloads. They exist to catch accidental
+ * growth. Raise a budget, with a reason, rather than contort the code to fit it.
+ */
 import { join } from 'node:path'
 import { readBundle } from './scripts/lib/bundle.mjs'
 import { ensurePage } from './scripts/lib/page.mjs'
 
 ensurePage('npm run check')
 const { firstScreen, firstPeer, screens, sandbox } = readBundle('dist')
-/** An editor with a language's grammar is no ordinary screen: it comes after the screen that it is on. */
+/**
+ * The code editor includes language grammars and loads after its screen, so it has a larger budget.
+ */
 const EDITOR = /CodeMirror\.svelte$/
 /** @param {string[]} files */
 const inDist = files => files.map(file => join('dist', file))
 
 /**
- * Covers the whole node worker (full and light node, agent, classroom and libp2p), which is one file
- * so that a running node never needs the server again.
+ * Covers the whole node worker (full and light node, agent, classroom and libp2p), which is one
+ * file so that a running node never needs the server again.
  */
 const FIRST_PEER = '540 kB'
 

@@ -1,5 +1,8 @@
 // @ts-check
-/** Components, and modules with runes: what oxlint cannot read whole. All other code has its rules in oxlint.config.js. */
+/**
+ * Lints Svelte components and rune modules, which oxlint cannot fully parse. The rules for all
+ * other code are in oxlint.config.js.
+ */
 import eslint from '@eslint/js'
 import svelte from 'eslint-plugin-svelte'
 import { defineConfig, globalIgnores } from 'eslint/config'
@@ -31,23 +34,26 @@ export default defineConfig(
       parserOptions: { parser: tseslint.parser, extraFileExtensions: ['.svelte'], svelteFeatures: { runes: true } }
     },
     rules: {
-      // `== null` says "neither null nor undefined" in one word; everything else is `===`.
+      // `== null` is allowed because it tests for both null and undefined.
       eqeqeq: ['error', 'always', { null: 'ignore' }],
       'no-console': 'error',
       'no-eval': 'error',
       'prefer-const': 'error',
       '@typescript-eslint/consistent-type-imports': 'error',
-      // `noUncheckedIndexedAccess` is on: `!` after an index that the line above has proved is the honest spelling.
+      // With `noUncheckedIndexedAccess` on, `!` is the clearest way to use an index that has
+      // already been checked.
       '@typescript-eslint/no-non-null-assertion': 'off',
       '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', varsIgnorePattern: '^_', caughtErrors: 'none' }],
-      // A slice of the view is one `$state.raw` that is replaced as a whole: the maps beside it are plain on purpose.
+      // Each view slice is a `$state.raw` that is replaced as a whole, so its maps are deliberately
+      // not reactive.
       'svelte/prefer-svelte-reactivity': 'off'
     }
   },
   {
     files: ['**/*.svelte'],
     rules: {
-      // svelte-check knows names and types; templates assign in ways that these rules misread.
+      // svelte-check already reports undefined names, and the generic rules misread assignments in
+      // templates.
       'no-undef': 'off',
       'prefer-const': 'off',
       'svelte/prefer-const': 'error'

@@ -1,11 +1,20 @@
 // @ts-check
-/** Every rule for scripts and modules. Components, which oxlint reads only in part, have theirs in eslint.config.js. */
+/**
+ * Lint rules for scripts and modules. oxlint cannot fully parse Svelte components, so their rules
+ * are in eslint.config.js.
+ */
 import { fileURLToPath } from 'node:url'
 import globals from 'globals'
 
-/** Code that must give the same result on every machine, today and in a replay: time, chance and the outside come in as inputs. */
+/**
+ * Code that must be deterministic on every machine and in replays. It receives time, randomness and
+ * I/O as inputs.
+ */
 const PURE = ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/**/*.ts', 'src/sim/**/*.ts']
-/** Their tests, the command line drivers of the simulator, which measure wall time and print, and the global that the codec library demands. */
+/**
+ * Files exempt from the purity rules: tests, the simulator's command-line entry points (which
+ * measure wall time and print), and the shim that sets the global that the codec library needs.
+ */
 const NOT_PURE = ['**/*.test.ts', 'src/sim/cli.ts', 'src/sim/fuzz.ts', 'src/core/bufferShim.ts']
 const COMMAND_LINE = [
   'docs/examples/**',
@@ -23,7 +32,9 @@ const COMMAND_LINE = [
 
 const builtin = new Set(Object.keys(globals.builtin))
 const environment = [globals.browser, globals.worker, globals.serviceworker, globals.node].flatMap(names => Object.keys(names))
-/** Every global that is not part of the language itself, and those of the language that read the machine or its locale. */
+/**
+ * Every host-provided global, plus the built-in globals that depend on the machine or its locale.
+ */
 const impureGlobals = [
   ...new Set([
     ...environment.filter(name => !builtin.has(name)),
@@ -37,14 +48,17 @@ const impureGlobals = [
   ])
 ]
 
-/** Engines may round these differently in the last bit, which would split a chain. */
+/**
+ * JavaScript engines may round these functions differently in the last bit, which would fork the
+ * chain.
+ */
 const unportableMath = 'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 fround hypot log log10 log1p log2 pow sin sinh sqrt tan tanh'.split(' ')
 const localeMethods = ['localeCompare', 'toLocaleString', 'toLocaleLowerCase', 'toLocaleUpperCase', 'toLocaleDateString', 'toLocaleTimeString']
 
 /** @param {string} plugin @param {string} names @returns {Record<string, 'error'>} */
 const errors = (plugin, names) => Object.fromEntries(names.split(/\s+/).map(name => [`${plugin}${name}`, 'error']))
 
-/** Those of ESLint's recommended rules that TypeScript does not know better. */
+/** ESLint's recommended rules, except those that TypeScript already checks. */
 const recommended = errors(
   'eslint/',
   `for-direction no-async-promise-executor no-case-declarations no-compare-neg-zero no-cond-assign no-constant-binary-expression no-control-regex no-debugger
@@ -56,14 +70,14 @@ const recommended = errors(
    no-array-constructor no-unused-expressions no-useless-constructor`
 )
 
-/** What `tsc` says about everything that has types. */
+/** Rules for plain JavaScript files. `tsc` reports the same errors in TypeScript files. */
 const untyped = errors(
   'eslint/',
   `constructor-super getter-return no-class-assign no-const-assign no-dupe-class-members no-dupe-keys no-func-assign no-import-assign no-new-native-nonconstructor
    no-obj-calls no-redeclare no-setter-return no-this-before-super no-undef no-unreachable no-unsafe-negation no-with`
 )
 
-/** Those of typescript-eslint's strict rules that need no types. */
+/** The strict rules of typescript-eslint that need no type information. */
 const strict = errors(
   'typescript/',
   `ban-ts-comment no-duplicate-enum-values no-dynamic-delete no-empty-object-type no-explicit-any no-extra-non-null-assertion no-extraneous-class
@@ -72,7 +86,7 @@ const strict = errors(
    prefer-namespace-keyword triple-slash-reference unified-signatures`
 )
 
-/** `--type-aware`. */
+/** Rules that need type information, and so run only with `--type-aware`. */
 const typed = errors(
   'typescript/',
   `await-thenable no-array-delete no-base-to-string no-deprecated no-duplicate-type-constituents no-floating-promises no-for-in-array no-implied-eval
@@ -83,7 +97,7 @@ const typed = errors(
    related-getter-setter-pairs unbound-method use-unknown-in-catch-callback-variable`
 )
 
-/** Of Svelte, what no module may use. */
+/** Svelte modules that must not be imported. */
 const SVELTE = { regex: '^svelte/(internal|store)', message: 'The insides of Svelte, and its stores from before runes.' }
 const INSPECT = { name: '$inspect', message: 'For a look while you work, not to stay.' }
 
@@ -99,7 +113,7 @@ export default {
     ...strict,
     ...typed,
     'eslint/no-constant-condition': ['error', { checkLoops: 'allExceptWhileTrue' }],
-    // `== null` says "neither null nor undefined" in one word; everything else is `===`.
+    // `== null` is allowed because it tests for both null and undefined.
     'eslint/eqeqeq': ['error', 'always', { null: 'ignore' }],
     'eslint/no-console': 'error',
     'eslint/no-eval': 'error',
@@ -115,7 +129,7 @@ export default {
       'error',
       { allowAny: false, allowBoolean: false, allowNullish: false, allowNumberAndString: false, allowRegExp: false }
     ],
-    // Numbers and booleans in a sentence are what they look like.
+    // Numbers and booleans convert to text predictably, so templates may contain them.
     'typescript/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
     'typescript/return-await': ['error', 'error-handling-correctness-only']
   },
@@ -123,7 +137,7 @@ export default {
     { files: ['**/*.{js,mjs,cjs}'], env: { node: true }, rules: untyped },
     { files: ['**/*.cjs'], rules: { 'typescript/no-require-imports': 'off' } },
     {
-      // Without an order of its own, a list of numbers is sorted as text.
+      // Without a comparator, `sort` orders numbers as strings.
       files: ['src/core/**', 'src/agent/**', 'src/node/**', 'src/sim/**'],
       rules: { 'typescript/require-array-sort-compare': ['error', { ignoreStringArrays: true }] }
     },
@@ -146,15 +160,18 @@ export default {
       }
     },
     {
-      // The core is synchronous (`handle(input) → effects`); src/node holds the runtime that performs effects and may wait.
+      // The core is synchronous (`handle(input) → effects`). Only the runtime in src/node, which
+      // performs the effects, may await.
       files: ['src/core/**/*.ts', 'src/agent/**/*.ts', 'src/node/nodeCore.ts'],
-      // The verifier may wait for WebCrypto; ingress asks it before a message reaches the core (PROTOCOL §6).
+      // The verifier may await WebCrypto, because ingress calls it before a message reaches the
+      // core (see "Admission" in docs/PROTOCOL.md).
       excludeFiles: [...NOT_PURE, 'src/core/crypto/verifier.ts'],
       rules: { 'quorumble/synchronous': 'error' }
     },
     { files: [...COMMAND_LINE, '**/*.test.ts', 'src/platform/contract/**/*.ts'], rules: { 'eslint/no-console': 'off' } },
     {
-      // Tests belong to no program: what they forget to wait for is seen all the same, what they have no types for is not judged.
+      // Tests are not in any TypeScript project. Floating promises are still reported in them, but
+      // untyped values are allowed.
       files: ['**/*.test.ts', 'src/platform/contract/**', 'src/platform/sandbox/testing/**', 'e2e/**'],
       rules: {
         'typescript/no-unnecessary-condition': 'off',

@@ -1,5 +1,8 @@
 // @ts-check
-/** Hashes, keys, numbers and times are no words: a browser's translator leaves them alone. Names say so themselves. */
+/**
+ * Marks `code`, `pre` and `time` elements with `translate="no"`, so that browser translation leaves
+ * hashes, keys, numbers and times unchanged. Elements that show names set the attribute themselves.
+ */
 /** @type {import('@sveltejs/vite-plugin-svelte').SvelteConfig} */
 export default {
   compilerOptions: { runes: true },

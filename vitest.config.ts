@@ -2,21 +2,28 @@ import { defineConfig } from 'vitest/config'
 import { svelte } from '@sveltejs/vite-plugin-svelte'
 import { patience } from './scripts/lib/pace.mjs'
 
-/** A property test with 10,000 cases, with room to spare; a hanging test still ends. */
+/** Leaves ample time for a property test with 10,000 cases, but still ends a test that hangs. */
 const TEST_TIMEOUT_MS = 30_000
-/** Virtual hours of a network, or all orders of some events. */
+/** Pure tests may simulate hours of network time or explore every ordering of some events. */
 const PURE_TIMEOUT_MS = 240_000
 
-/** What leaves nothing behind but caches: its files follow each other in one process, which loads the code once. */
+/**
+ * These tests leave no state behind except caches, so they share a process and load the code only
+ * once.
+ */
 const TOGETHER = ['core', 'agent', 'node', 'sim', 'bridge', 'app'].map(folder => `src/${folder}/**/*.test.ts`).concat('scripts/**/*.test.ts')
 
-/** Unit, property, vector and contract tests: everything that needs neither a browser nor a server of its own process. */
+/**
+ * Runs the unit, property, vector and contract tests, which need neither a browser nor a separate
+ * server process.
+ */
 export default defineConfig({
   plugins: [svelte()],
   test: {
     environment: 'node',
     pool: 'forks',
-    // Little of what a simulation makes lives long: it is collected seldom.
+    // A simulation allocates mostly short-lived objects, so a large young generation means fewer
+    // collections.
     execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'],
     // CI has two cores; a third process would only make timings worse.
     maxWorkers: 2,

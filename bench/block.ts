@@ -1,6 +1,7 @@
 /**
- * A full block from a peer's bytes to the disk, the way of a live node: decode, what is wrong in any state, signatures, tree, execution with both roots, write. Beside it
- * nothing but its signatures, by the same verifier.
+ * Benchmarks the import of a full block along the path of a live node: decoding, stateless checks,
+ * signature verification, insertion into the block tree, execution with both roots, and storage.
+ * The baseline only verifies the block's signatures.
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -31,21 +32,26 @@ import { duration, times } from './report'
 import type { Report, Row } from './report'
 
 const TRANSFERS = 500
-/** Every member sends some of the transfers. */
+/** Number of validators. Each sends a share of the transfers. */
 const MEMBERS = 20
-/** Blocks of one measured round: each on the same parent, so that one can be checked while another is executed. */
+/**
+ * Blocks per measured round. They share a parent, so one can be verified while another executes.
+ */
 const BLOCKS = 4
 const BUDGET_MS = 20_000
 
 interface Sample {
   network: TestNetwork
   parent: BlockEntry
-  /** One reply to a request for bodies per block. */
+  /** One encoded `bodiesReply` per block. */
   replies: Uint8Array[]
   checks: Parameters<AsyncFastVerifier['verify']>[0][]
 }
 
-/** @param amount of each transfer: another one makes transactions that nobody has seen */
+/**
+ * @param amount The amount of each transfer. A new amount yields transactions that no cache has
+ *   seen.
+ */
 function sample(amount: bigint): Sample {
   const network = createNetwork(MEMBERS)
   const { networkId, signers } = network
@@ -72,11 +78,11 @@ function sample(amount: bigint): Sample {
   return { network, parent, replies, checks }
 }
 
-/** One node that has seen nothing yet but the parent. */
+/** Returns the block import function of a fresh node that knows only the parent block. */
 function importer({ network, parent }: Sample, store: NodeStore, verifier: AsyncVerifier): (bytes: Uint8Array) => Promise<void> {
   const { networkId, rules } = network
   const ingress = new Ingress({ networkId, finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
-  // A parent that has computed nothing yet, as a block meets it: the ranking is kept per state.
+  // Use a fresh parent state, because a state caches its proposer ranking.
   const tree = new BlockTree(rules, rootEntry(parent.hashBytes, parent.header, new WorldState(parent.state!.view, parent.state!.index)))
   return async bytes => {
     const opened = ingress.openReply('bodiesRequest', bytes)
@@ -108,7 +114,7 @@ export async function block(): Promise<Report> {
   const asyncFast: AsyncFastVerifier = { verify: async check => fast.verify(check) }
   const here = (cache: VerificationCache): AsyncVerifier => createAsyncVerifier({ cache, fast: asyncFast })
   let known = new VerificationCache()
-  // The second thread remembers its verdicts, too.
+  // Each round needs new transactions, because the second thread also caches its results.
   const unseen = async (round: number): Promise<void> => {
     given = sample(BigInt(10 + round))
     known = new VerificationCache()

@@ -1,4 +1,7 @@
-/** What a graphics card can gain when a tab looks through plots. Chromium's software device stands for it, so reading and handing over are real and its own time is not. */
+/**
+ * Estimates how much a GPU can speed up plot scanning in a tab. Chromium's software device replaces
+ * the GPU, so the read and transfer times are realistic but the compute time is not.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,7 +14,10 @@ import type { CardFigures } from './card.worker'
 import { duration, times } from './report'
 import type { Report } from './report'
 
-/** Nobody is asked: each request is answered here. WebGPU and private files need a secure origin. */
+/**
+ * WebGPU and the origin private file system need a secure origin. Every request is intercepted, so
+ * this host is never contacted.
+ */
 const ORIGIN = 'https://card.test/'
 
 async function codeOfWorker(): Promise<string> {
@@ -27,7 +33,7 @@ async function codeOfWorker(): Promise<string> {
 export async function card(): Promise<Report> {
   const code = await codeOfWorker()
   const profile = await mkdtemp(join(tmpdir(), 'quorumble-bench-'))
-  // A profile on a disk: an incognito window keeps its files in memory.
+  // Use a persistent profile, because an incognito window keeps its files in memory.
   const browser = await chromium.launchPersistentContext(profile, await launchOptions(GRAPHICS_CARD))
   try {
     const page = await browser.newPage()

@@ -1,4 +1,7 @@
-/** What card.ts runs inside a tab: each step of an answer by itself, for as many leaves as are read at once. */
+/**
+ * The worker of the GPU benchmark. It times each step of a plot scan separately, on one read batch
+ * of leaves.
+ */
 import { lookFast } from '../src/core/pages/fastScan'
 import { READ_LEAVES } from '../src/node/plots/plotFile'
 import { gpuLooker } from '../src/tab/gpuLooker'
@@ -6,7 +9,7 @@ import { gpuLooker } from '../src/tab/gpuLooker'
 const ROUNDS = 100
 const BYTES = 32 * READ_LEAVES
 
-/** Only in worker scopes, so the DOM types do not have it. */
+/** `FileSystemSyncAccessHandle` exists only in workers, so the DOM types do not include it. */
 interface AccessHandle {
   read(bytes: Uint8Array, options: { at: number }): number
   write(bytes: Uint8Array, options: { at: number }): number
@@ -15,7 +18,10 @@ interface AccessHandle {
 }
 
 export interface CardFigures {
-  /** The fastest of all rounds, ms. `handing`: to the card and back without any work. `card`: with it. */
+  /**
+   * Each time is the fastest of all rounds, in ms. `handing` is the copy to the GPU and back
+   * without any compute. `card` includes the compute.
+   */
   reading: number
   processor: number
   handing: number
@@ -29,7 +35,7 @@ async function deviceOf(): Promise<GPUDevice> {
   return device
 }
 
-/** There as a whole, and back a word for each leaf. */
+/** Uploads all leaves to the GPU and reads back one 32-bit word per leaf. */
 async function handOver(device: GPUDevice, leaves: Uint8Array<ArrayBuffer>): Promise<void> {
   const there = device.createBuffer({ size: BYTES, usage: GPUBufferUsage.COPY_DST | GPUBufferUsage.COPY_SRC })
   const back = device.createBuffer({ size: BYTES / 8, usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST })

@@ -1,7 +1,11 @@
 /**
- * A class as its students find it: from opening the address to being on the wall, to turns of their own, and to a vote. Tabs of one Chromium come one after the other, as people do, and each is
- * looked at until it is on the wall; then its screen is somebody else's machine's to paint. `QUORUMBLE_CLASS=6,30` measures classes of other sizes. The wall has a browser of its own, so that its time
- * can be told apart, and is measured with thirty students who say what pages say and are no nodes.
+ * Measures how long students wait, after opening the class address, until they appear on the
+ * projector, may propose a block, and vote. `QUORUMBLE_CLASS=6,30` selects other class sizes.
+ *
+ * Tabs of one Chromium join one after another. Each tab is painted only until its student appears
+ * on the projector, because in a real class every student's own device paints the page. The
+ * projector runs in a separate browser so that its CPU time can be isolated. It is measured with
+ * thirty fake students that call the class API but run no node.
  */
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -23,16 +27,16 @@ import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
-/** What the product promises, from opening the address. */
+/** The product's targets, counted from opening the address. */
 const AIMS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
 const WORDS = { wall: 'on the wall', turn: 'may make the next block', vote: 'votes' } as const
 const WALL_CORES = 0.25
 const WALL_STUDENTS = 30
-/** A class that is not complete by then is reported as it is. */
+/** A class that is still incomplete after this time is reported with partial results. */
 const LIMIT_MS = 180_000
 const LOOK_MS = 150
 const MEASURED_MS = 20_000
-/** A page tells so often that it is here. */
+/** How often a student's page reports its presence. */
 const TELL_MS = 1_000
 
 type Moment = keyof typeof AIMS
@@ -42,13 +46,13 @@ interface Student {
   name: string
   page: Page
   openedAt: number
-  /** From then on, ms. */
+  /** Time from `openedAt` to each milestone, in ms. */
   reached: Partial<Record<Moment, number>>
 }
 
 const pupilsOf = async (url: string) => ((await (await fetch(`${url}/api/class?wall`)).json()) as ClassNews).board!.pupils
 
-/** Processor time of a whole browser, of one processor. */
+/** Returns the CPU use of a whole browser, in cores. */
 async function cores(browser: Browser): Promise<number> {
   const spent = async () => [...threadTimes(await processesOf(browser)).values()].reduce((sum, { ms }) => sum + ms, 0)
   const [before, started] = [await spent(), performance.now()]
@@ -56,7 +60,10 @@ async function cores(browser: Browser): Promise<number> {
   return ((await spent()) - before) / (performance.now() - started)
 }
 
-/** Memory of all pages, each with its share of what they have in common, bytes. NaN where there is no /proc. */
+/**
+ * Returns the total proportional set size (PSS) of all renderer processes in bytes, or NaN on
+ * systems without /proc.
+ */
 async function memory(browser: Browser): Promise<number> {
   const pages = (await processesOf(browser)).filter(({ type }) => type === 'renderer')
   try {
@@ -66,7 +73,7 @@ async function memory(browser: Browser): Promise<number> {
   }
 }
 
-/** @param endsAt whoever is not on the wall by then never is */
+/** @param endsAt The deadline for the student to appear on the projector. */
 async function come(browser: Browser, url: string, wall: Page, name: string, endsAt: number): Promise<Student> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' })
   const page = await openPage(context, 'about:blank', 'unseen')
@@ -89,7 +96,7 @@ async function come(browser: Browser, url: string, wall: Page, name: string, end
 
 const reach = (student: Student, moment: Moment) => (student.reached[moment] ??= performance.now() - student.openedAt)
 
-/** Until all of them vote, or for as long as a class would wait. */
+/** Polls until every student votes or the deadline passes. */
 async function watch(url: string, students: readonly Student[], size: number, endsAt: number): Promise<void> {
   while (performance.now() < endsAt && !(students.length === size && students.every(({ reached }) => reached.vote !== undefined))) {
     const voting = new Set((await pupilsOf(url)).flatMap(({ name, votes }) => (votes ? [name] : [])))
@@ -135,7 +142,10 @@ async function classOf(size: number): Promise<Row[]> {
   }
 }
 
-/** Says what a student's page says, and is no node. @returns what ends it */
+/**
+ * Sends the requests of a student's page without running a node.
+ * @returns a function that stops the fake student
+ */
 async function pretend(url: string, networkId: string, name: string): Promise<() => void> {
   const signer = createSigner(randomBytes(32))
   const say = async (words: object) => (await (await fetch(`${url}/api/class`, { method: 'POST', body: JSON.stringify(words) })).json()) as ClassNews

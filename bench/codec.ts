@@ -1,4 +1,7 @@
-/** Canonical bytes of a large block: writing, reading, and what the check for the one encoding costs. */
+/**
+ * Benchmarks encoding and decoding a large block, including the cost of checking that its encoding
+ * is canonical.
+ */
 import { decode, encode } from '../src/core/codec'
 import { taggedHash } from '../src/core/crypto/hash'
 import { Block } from '../src/core/schema'

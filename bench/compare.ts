@@ -1,6 +1,7 @@
 /**
- * `npm run compare [-- --write]`: the families side by side on one seed, workload and fault script; with `--write` into docs/COMPARISON.md. The same nodes, keys, network and
- * transfers for every row; only family and mode differ.
+ * `npm run compare [-- --write]` compares the families on one seed, workload and fault plan.
+ * `--write` saves the result to docs/COMPARISON.md. All rows of a table use the same nodes, keys,
+ * network and transfers; only the family and mode differ.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -18,20 +19,23 @@ const NODES = 7
 const SEED = 7
 const MINUTES = 10
 const SLOW_MS = 750
-/** From when on the liars sign two blocks at each of their turns. */
+/** From this time on, the Byzantine nodes equivocate at each of their turns. */
 const LIE_FROM_MS = 120_000
-/** So many of the nodes are a quorum: with these a block is final for the room. */
+/** A block counts as final for the room once this many nodes have finalised it. */
 const QUORUM = Math.floor((2 * NODES) / 3) + 1
 
-/** A little apart, as links are: with equal ones all votes by arrival would tie, and the order of planning would decide. */
+/**
+ * Latencies vary slightly, as on real links. With equal latencies, voting by arrival would always
+ * tie and the scheduling order would decide.
+ */
 const LINKS: Partial<Scenario> = { ...CALM, latencyMs: [40, 60], diskMs: [0, 0] }
 
 interface Course {
   name: string
   scenario: Partial<Scenario>
-  /** Node that is off from the first minute on; null: none. */
+  /** The node that is switched off after the first minute, if any. */
   dead: number | null
-  /** Node whose links take SLOW_MS longer; null: none. */
+  /** The node whose links take SLOW_MS longer, if any. */
   slow: number | null
 }
 
@@ -48,7 +52,7 @@ interface Row {
   medianMs: number
   p95Ms: number
   messagesPerHeight: number
-  /** Of gossip, every receiver counted. */
+  /** Gossip bytes, counted once per receiver. */
   bytesPerHeight: number
   forkedPerMille: number
   rank0PerMille: number
@@ -65,7 +69,7 @@ function measure(family: string, mode: number, course: Course): Row {
     family,
     mode,
     blockIntervalMs: 2000,
-    // Social wishes come from what each run's own state holds: they would differ.
+    // Social transactions depend on each run's state, so they would differ between rows.
     socialPerMinute: 0,
     virtualMs: MINUTES * 60_000,
     healAtMs: course.scenario.byzantine ? MINUTES * 42_000 : 0

@@ -1,6 +1,7 @@
 /**
- * From the start of a block's period to "final", in virtual time, on a network where each message takes 50 ms. A block of rank 0 needs three messages in a
- * row (proposal, notarisation, finalisation): that is the least, and the ratio says how near we come.
+ * Measures the virtual time from the start of a block's period to its finality, on a network with
+ * 50 ms latency. A rank 0 block needs at least three consecutive messages (proposal, notarisation,
+ * finalisation), and the ratio compares the result with that minimum.
  */
 import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { STANDARD } from '../src/sim/scenario'
@@ -32,7 +33,7 @@ const CALM: Omit<Scenario, 'nodes' | 'diskMs'> = {
   taste: false
 }
 
-/** @returns one figure per block of rank 0 and node that made it final, virtual milliseconds */
+/** @returns one sample, in virtual ms, for each rank 0 block and each node that finalised it */
 function timesToFinal(nodes: number, diskMs: readonly [number, number]): number[] {
   const finals: { height: number; at: number }[] = []
   const simulation = new Simulation(

@@ -1,4 +1,7 @@
-/** What a node's disk takes per hour: ten nodes, a block every two seconds, on the simulator's disks; those that prune beside those that keep all. */
+/**
+ * Measures storage growth per hour for pruning and archive nodes, in a simulated room of ten nodes
+ * with a block every two seconds.
+ */
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { MODEL_VRF } from '../src/sim/modelVrf'
@@ -8,7 +11,10 @@ import type { Report } from './report'
 
 const NODES = 10
 const INTERVAL_MS = 2000
-/** Blocks before the first measurement, when the first three snapshots have been taken and pruning has begun; and blocks until the second one. */
+/**
+ * The first measurement is taken after WARM_UP_BLOCKS, when three snapshots exist and pruning has
+ * begun. The second is taken BLOCKS later.
+ */
 const WARM_UP = 200
 const BLOCKS = 1800
 const TRANSFERS_PER_MINUTE = 12
@@ -34,7 +40,7 @@ export function growth(): Report {
   const reach = (wanted: number): void => {
     while (height() < wanted) simulation.runUntil(simulation.now + INTERVAL_MS * 8)
   }
-  // Odd nodes prune, even ones keep all (src/sim/simNode.ts).
+  // Odd nodes prune and even nodes keep all blocks (src/sim/simNode.ts).
   const used = (odd: number): number => Math.max(...simulation.nodes.filter(({ index }) => index % 2 === odd).map(({ store }) => store.usedBytes))
   reach(WARM_UP)
   const [from, started, before] = [height(), simulation.now, [used(0), used(1)] as const]

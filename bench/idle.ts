@@ -1,6 +1,10 @@
 /**
- * What a server takes that is alone in its room, a block every two seconds, by how many blocks it keeps. The first are its own; the many are siblings of an old one, written by the server's own store:
- * what a disk holds is what matters here, and a chain of that length would take days.
+ * Measures how the CPU and memory use of an idle server depend on the number of stored blocks. The
+ * server is alone in its room and produces a block every two seconds.
+ *
+ * Only the first blocks are real. The others are copies of an early block, written through the
+ * server's own store, because only the store's size matters here and producing a chain that long
+ * would take days.
  */
 import { spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -17,14 +21,17 @@ import { programFile } from '../scripts/lib/programs.mjs'
 import { figure, times } from './report'
 import type { Report } from './report'
 
-/** Past the first snapshot, which ends what a start reads. */
+/** Enough to pass the first snapshot, which bounds what the server reads at start-up. */
 const OWN_BLOCKS = 150
 const MORE_BLOCKS = 400_000
 const AT_ONCE = 1000
-/** Until what a start leaves behind has been cleared away, and then the measurement: six times the longest pause between two looks at the store. */
+/**
+ * The measurement begins once start-up garbage has been collected. It lasts six times the longest
+ * interval between two of the server's store checks.
+ */
 const SETTLING_MS = 20_000
 const MEASURED_MS = 60_000
-/** Each look costs the server some milliseconds, too. */
+/** Memory is sampled rarely, because each sample costs the server a few milliseconds. */
 const MEMORY_EVERY_MS = 10_000
 const LOOK_EVERY_MS = 1000
 
@@ -53,7 +60,7 @@ const started = async (data: string, ...options: string[]) => {
   return { until, metric, stop }
 }
 
-/** @returns share of a core, and the most memory in MB */
+/** @returns the CPU use as a fraction of one core, and the peak memory in MB */
 async function idle(data: string) {
   const { until, metric, stop } = await started(data, '--family', 'midnight', '--block-interval', '2000')
   await until(({ room }) => room.blockIntervalMs === 2000)

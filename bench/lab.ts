@@ -1,4 +1,7 @@
-/** The lab's runs: an hour of a room of five, and what it keeps. In Node, with the code that a page's worker has. */
+/**
+ * Measures the time and memory needed for a one-hour lab run with five nodes. It runs the code of
+ * the page's worker in Node.
+ */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { LabScript } from '../src/bridge/lab'

@@ -1,5 +1,8 @@
 /**
- * R13, R14: a server and nine people vote, a block every two seconds; some of them leave at once, by closing their tabs or without a word. How long until two more blocks are final at the server, virtual time.
+ * Measures how long a room stalls when several validators leave together (R13, R14). A server and
+ * nine visitors vote, with a block every two seconds. Some visitors then close their tabs or
+ * disappear without a goodbye. The result is the virtual time until the server finalises two more
+ * blocks.
  */
 import { MEMBERSHIP_OPEN } from '../src/core/consensus/validatorSet'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
@@ -12,16 +15,16 @@ import type { Report, Row } from './report'
 
 const PEOPLE = 9
 const SEEDS = [1, 2, 3]
-/** All have registered by then, and vote. */
+/** By this time every visitor has registered and is a validator. */
 const SEATED_MS = 80_000
 const STEP_MS = 100
-/** A room without a final block for this long is paused. */
+/** A room without a final block for this long is reported as paused. */
 const GIVE_UP_MS = 40_000
 const BLOCK_MS = 2000
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() }
 
-/** @returns ms until two more blocks are final */
+/** @returns the virtual time until two more blocks are final, in ms */
 function pause(seed: number, leavers: number, polite: boolean): number {
   const simulation = new Simulation(
     {

@@ -1,4 +1,7 @@
-/** A light client's way to a verified final head: bytes read and time, from genesis and from what an earlier run has kept. */
+/**
+ * Measures the bytes and time that a light client needs to verify the final head, both from genesis
+ * and from a trusted checkpoint stored by an earlier run.
+ */
 import { encode } from '../src/core/codec'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createSyncVerifier } from '../src/core/crypto/verifier'
@@ -21,7 +24,7 @@ const FOUNDERS = 30
 const BLOCKS = 10_000
 const CHANGES = 10
 const SAMPLES = 5
-/** What a phone is asked to read before the first number is on the screen. */
+/** The most data that a phone should download before it shows the first value. */
 const CAP_BYTES = 64 * 1024
 
 interface Way {
@@ -31,7 +34,10 @@ interface Way {
   trusted: TrustedState
 }
 
-/** Asks as a light node does; decoding, hashing and every signature are part of the time. */
+/**
+ * Requests headers as a light node does. The time includes decoding, hashing and all signature
+ * checks.
+ */
 function follow(chain: LightChain, from: TrustedState): Way {
   const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
   const began = performance.now()

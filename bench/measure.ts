@@ -1,17 +1,23 @@
 /**
- * Timing on a machine that is never quiet. What is compared takes turns within one run, round after round, so that a neighbour's load falls on all alike;
- * the ratio is then worth more than the figures that it is made of.
+ * Timing helpers for a machine with background load. Candidates are interleaved round by round, so
+ * the load affects them equally and their ratios are more reliable than their absolute times.
  */
 
-/** Rounds of an interleaved comparison: enough that some are left undisturbed. */
+/**
+ * Bounds on the rounds of a comparison. The minimum makes it likely that some rounds run
+ * undisturbed.
+ */
 const MIN_ROUNDS = 5
 const MAX_ROUNDS = 400
-/** Rounds before the clock counts: the compiler has then seen the hot loops. */
+/** Untimed rounds that let the JIT compiler optimise the hot loops. */
 const WARM_UP_ROUNDS = 2
 
 const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6
 
-/** Middle value; the mean of the two middle ones for an even count. @throws RangeError for no values */
+/**
+ * Returns the middle value, or the mean of the two middle values for an even count.
+ * @throws RangeError if `values` is empty
+ */
 export function median(values: readonly number[]): number {
   if (values.length === 0) throw new RangeError('no values')
   const sorted = [...values].sort((a, b) => a - b)
@@ -19,17 +25,20 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2
 }
 
-/** A neighbour can only add time, so the faster rounds are the truer ones; the very fastest may have been spared its share of garbage collection. */
+/**
+ * Background load only adds time, so faster rounds are more accurate. The minimum is not used,
+ * because the fastest round may have avoided garbage collection.
+ */
 const lowerQuartile = (times: readonly number[]): number => [...times].sort((a, b) => a - b)[times.length >> 2]!
 
-/** Runs once. @returns milliseconds of wall time */
+/** @returns the wall-clock time of one call, in ms */
 export function timeOnce(run: () => void): number {
   const started = nowMs()
   run()
   return nowMs() - started
 }
 
-/** Runs once. @returns milliseconds of this process's CPU time, which other processes do not inflate */
+/** @returns the CPU time of one call in ms, which other processes do not inflate */
 export function cpuTimeOnce(run: () => void): number {
   const before = process.cpuUsage()
   run()
@@ -38,9 +47,9 @@ export function cpuTimeOnce(run: () => void): number {
 }
 
 /**
- * Runs each candidate once per round until the budget is spent.
- * @param budgetMs wall time for all candidates together
- * @returns lower quartile of the milliseconds per call of each candidate, in their order
+ * Runs each candidate once per round until the time budget is spent.
+ * @param budgetMs The wall-clock time for all candidates together.
+ * @returns each candidate's lower-quartile time per call in ms, in input order
  */
 export function takeTurns(candidates: readonly (() => void)[], budgetMs: number, time = timeOnce): number[] {
   for (let round = 0; round < WARM_UP_ROUNDS; round++) for (const candidate of candidates) candidate()
@@ -53,8 +62,10 @@ export function takeTurns(candidates: readonly (() => void)[], budgetMs: number,
 }
 
 /**
- * `takeTurns` for work that waits for other threads or the disk: the time of a call is that until its promise is kept.
- * @param before each round, not timed: makes what nobody has seen yet
+ * Like `timeInterleaved`, for work that waits for other threads or for I/O. A call is timed until
+ * its promise resolves.
+ * @param before Runs untimed before each round, for example to create inputs that no cache has
+ *   seen.
  */
 export async function takeTurnsAsync(
   candidates: readonly (() => void | Promise<void>)[],

@@ -1,6 +1,10 @@
 /**
- * What an agent's memes cost beside its blocks. Four real nodes with memes on their chain; for one moment of it, a look at the room, a draft of each strategy with the chain's own
- * judgement, and the block that would carry it. No block waits for any of the former: they run between two inputs, so a few milliseconds are all that they may take.
+ * Compares the cost of an agent's meme work with the cost of building a block. Four real nodes
+ * first fill a chain with memes. On the resulting state, the benchmark times reading the room,
+ * drafting and scoring a meme with each strategy, and building a block.
+ *
+ * Block production never waits for meme work, but that work runs between two node inputs and must
+ * take only a few milliseconds.
  */
 import { DEFAULT_CONFIG } from '../src/agent/config/config'
 import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from '../src/agent/social/memeMaker'
@@ -18,7 +22,7 @@ import { duration, times } from './report'
 import type { Report } from './report'
 
 const NODES = 4
-/** Virtual time in which the four fill their chain with memes. */
+/** Virtual time during which the nodes fill the chain with memes. */
 const LIVED_MS = 120_000
 const TRANSACTIONS = 100
 const BUDGET_MS = 4_000

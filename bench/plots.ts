@@ -1,4 +1,7 @@
-/** Plots: what it costs to make one, to answer from it, and to do without it. */
+/**
+ * Benchmarks generating a plot, scanning it to answer a challenge, and recomputing its leaves
+ * instead of storing them.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -17,30 +20,30 @@ import { duration, times } from './report'
 import type { Report } from './report'
 
 const BUDGET_MS = 8_000
-/** Of a round: some ten milliseconds by each way. */
+/** Pages per round, about 10 ms of work for each implementation. */
 const PAGES = 64
-/** 64 MiB, the largest. */
+/** The largest plot size, 64 MiB. */
 const LEAVES = 1 << 21
-/** Threads make parts of a plot; so many pages each. */
+/** Pages in the part of a plot that one thread generates. */
 const PART_PAGES = 1024
 
 const owner = new Uint8Array(32).fill(1)
 const seed = new Uint8Array(32).fill(2)
 const never = async (): Promise<boolean> => false
 
-/** scrypt with the same table, for a page at a time: what the project would call if it had no code of its own. */
+/** The baseline: libsodium's scrypt with the same table size, called once per page. */
 function byLibrary(): void {
   for (let page = 0; page < PAGES; page++) sodium.crypto_pwhash_scryptsalsa208sha256_ll(owner, seed, 512, 2, 1, 256)
 }
 
-/** A server's thread for plots. */
+/** Starts a plot worker thread like the server's. */
 function beginThread(folder: string): { thread: PlotThread; end: () => void } {
   const { port1, port2 } = new MessageChannel()
   const worker = new Worker(new URL('../headless/plotEntry.mjs', import.meta.url), { workerData: { folder, port: port2 }, transferList: [port2] })
   return { thread: wrap<PlotThread>(port1 as unknown as Endpoint), end: () => (port1.close(), void worker.terminate()) }
 }
 
-/** @returns ms for a page with so many threads */
+/** @returns the time per page with `count` threads, in ms */
 async function withThreads(count: number, folder: string): Promise<number> {
   const threads = Array.from({ length: count }, () => beginThread(folder))
   const makers = threads.map(
@@ -56,7 +59,7 @@ async function withThreads(count: number, folder: string): Promise<number> {
   return ms / (count * PART_PAGES)
 }
 
-/** The same plot on a disk and in memory. */
+/** Times scans of the same plot on disk and in memory. */
 async function answers(folder: string, pageMs: number): Promise<{ disk: number; memory: number; together: number; computed: number }> {
   const onDisk = await PlotFile.begin(await (await openPlotFolder(folder)).open('bench.plot'), { owner, seed, leaves: LEAVES })
   await onDisk.make(never)

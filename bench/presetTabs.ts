@@ -1,6 +1,7 @@
 /**
- * The four example configurations in four real tabs of a real Chromium, each picked on the agent screen as a person picks it, with the headless server as a fifth producer, until each
- * has made enough final blocks. Counts, no times: what differs between the examples does not depend on how busy the machine is.
+ * Runs the four agent presets in four Chromium tabs, with a server as the fifth proposer, until
+ * each preset has enough final blocks. Each preset is selected on the agent screen, as a user would
+ * select it. The results are counts rather than times, so they do not depend on machine load.
  */
 import type { Browser, Page } from 'playwright-core'
 import type { PresetName } from '../src/agent/config/presets'
@@ -13,9 +14,12 @@ import { waitFor } from '../e2e/support/wait'
 
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 60_000
-/** From the last tab's start; the examples that take their time make a block every ten seconds. */
+/**
+ * Counted from the start of the last tab. The slower presets propose a block only every ten
+ * seconds.
+ */
 const PATIENCE_MS = 900_000
-/** How often each tab sends one transfer while it waits, ms. */
+/** How often each tab sends a transfer during the run. */
 const TRANSFER_EVERY_MS = 1500
 
 export interface TabFigures {
@@ -23,7 +27,7 @@ export interface TabFigures {
   readonly made: number
   readonly accepted: number
   readonly lost: number
-  /** Milli; null before the first. */
+  /** In parts per thousand. Null until there is a first sample. */
   readonly acceptanceMilli: number | null
   readonly fillMilli: number | null
   readonly memes: number
@@ -36,11 +40,11 @@ export interface TabFigures {
 export interface PresetTabs {
   readonly figures: readonly TabFigures[]
   readonly heights: number
-  /** Links of each tab by WebRTC at the end. */
+  /** The number of WebRTC connections of each tab at the end. */
   readonly direct: readonly number[]
 }
 
-/** The part of the agent's slice that is counted. */
+/** The fields of the agent slice that this benchmark reads. */
 interface AgentSlice {
   program: string
   metrics: { blocksMade: number; accepted: number; lost: number; acceptanceMilli: number | null; fillTransactionsMilli: number | null }
@@ -74,7 +78,10 @@ async function start(browser: Browser, url: string, preset: PresetName): Promise
   return page
 }
 
-/** Sends one small transfer to whoever is there; what is refused (nothing to spend yet) costs nothing. */
+/**
+ * Sends a small transfer to another agent, if there is one. A rejection, such as for an empty
+ * balance, is ignored.
+ */
 const transfer = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     type Api = { submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<unknown>; subscribe(listener: (update: Update) => void): () => void }
@@ -109,7 +116,10 @@ function figuresOf(preset: PresetName, { metrics, social }: AgentSlice): TabFigu
   }
 }
 
-/** @param blocks final ones of each example. @throws Error when patience ends first */
+/**
+ * @param blocks The number of final blocks that each preset must reach.
+ * @throws Error if the run times out
+ */
 export async function runPresetTabs(blocks: number, say: (line: string) => void): Promise<PresetTabs> {
   const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
   const browser = await launchBrowser()

@@ -1,6 +1,10 @@
 /**
- * `npm run presets [-- --write]`: the four example configurations in one simulated room, side by side; with `--write` into docs/PRESETS.md and into the file that the page shows. Deterministic: the same figures on every machine.
- * With `--tabs` in four real tabs instead, which takes some minutes; each way writes its own half of the page.
+ * `npm run presets [-- --write]` compares the four agent presets in one simulated room. The results
+ * are deterministic. `--write` saves them to docs/PRESETS.md and to the JSON file that the agent
+ * screen displays.
+ *
+ * `--tabs` uses four real browser tabs instead, which takes a few minutes. Each variant writes only
+ * its own half of the document.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -65,7 +69,7 @@ ${rows.map(([label, of]) => `| ${label} | ${figures.map(of).join(' | ')} |`).joi
 
 interface Made {
   text: string
-  /** For the page; null: it shows nothing of this. */
+  /** The JSON for the agent screen, or null if this variant is not displayed there. */
   shown: string | null
 }
 
@@ -102,7 +106,7 @@ ${tableOf(
   return { text, shown: null }
 }
 
-/** Final blocks of each example in the tabs. */
+/** The number of final blocks that each preset must reach in the tabs. */
 const BLOCKS_IN_TABS = 20
 
 const { values } = parseArgs({ options: { write: { type: 'boolean', default: false }, tabs: { type: 'boolean', default: false } } })

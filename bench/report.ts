@@ -1,6 +1,6 @@
-/** What a subject reports and how it is printed. */
+/** The result type of a benchmark, and the functions that format it. */
 
-/** One line: the ratio is what to remember, the absolute is there for scale. */
+/** One row of a report. The ratio is the main result, and the absolute value gives the scale. */
 export interface Row {
   what: string
   absolute: string
@@ -9,19 +9,19 @@ export interface Row {
 
 export interface Report {
   title: string
-  /** What the ratio is a ratio of. */
+  /** The heading of the ratio column. */
   ratioOf: string
   rows: Row[]
 }
 
-/** Three significant digits, and as many zeros as it takes: 0.0712, 3.41, 128, 15400. */
+/** Formats a number with three significant digits and no exponent: 0.0712, 3.41, 128, 15400. */
 export function figure(value: number): string {
   if (!Number.isFinite(value)) return '–'
   const rounded = Number(value.toPrecision(3))
   return Math.abs(rounded) >= 100 ? rounded.toFixed(0) : rounded.toPrecision(3)
 }
 
-/** @param ms milliseconds, printed in the unit that fits */
+/** Formats a duration in s, ms or µs, depending on its size. */
 export function duration(ms: number): string {
   if (ms >= 1000) return `${figure(ms / 1000)} s`
   return ms >= 1 ? `${figure(ms)} ms` : `${figure(ms * 1000)} µs`
@@ -29,7 +29,7 @@ export function duration(ms: number): string {
 
 export const times = (ratio: number): string => `${figure(ratio)} ×`
 
-/** Columns aligned, numbers to the right. */
+/** Formats a report as a table with right-aligned numbers. */
 export function format({ title, ratioOf, rows }: Report): string {
   const table = [{ what: title, absolute: '', ratio: ratioOf }, ...rows]
   const width = (pick: (row: Row) => string) => Math.max(...table.map(row => pick(row).length))

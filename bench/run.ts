@@ -1,6 +1,7 @@
 /**
- * `npm run bench`: one table per subject. Ratios are measured within one run, so they hold on other machines too; the absolute beside each is this machine's.
- * `--only <subject>` runs one.
+ * `npm run bench` prints one table per benchmark, and `--only <name>` runs a single one. Ratios are
+ * measured within one run, so they also hold on other machines. Absolute values apply only to this
+ * machine.
  */
 import { availableParallelism, cpus } from 'node:os'
 import { parseArgs } from 'node:util'
@@ -57,7 +58,7 @@ const SUBJECTS: Record<string, () => Report | Promise<Report>> = {
   leaving
 }
 
-/** These look at the page as it is built. */
+/** Benchmarks for which the page is built first. */
 const IN_TABS = ['tab-lab', 'tab-simulator', 'light', 'tab', 'tab-cost', 'tab-tasks', 'class', 'finality']
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })

@@ -1,5 +1,7 @@
 /**
- * How exactly votes follow space (src/core/state/provedSpace.ts). The chain's own record of it, fed with as many shares as chance gives each owner, a room of 400 blocks each time. Deterministic.
+ * Measures how closely voting weight tracks disk space (src/core/state/provedSpace.ts). It feeds
+ * the chain's own ledger with a random number of shares per owner, over many rooms of 400 blocks.
+ * The results are deterministic.
  */
 import { MAX_BLOCK_SHARES, MAX_SHARES } from '../src/core/limits'
 import { PAGE_PARTS } from '../src/core/space'
@@ -9,9 +11,12 @@ import type { Report } from './report'
 
 const ROOMS = 500
 const BLOCKS = 400
-/** 64 MiB, all owners together. */
+/** The total space of all owners, 64 MiB. */
 const PAGES = 1 << 18
-/** One owner's part of the space, and whether it leaves out the shares of others where both blocks of a height are its own. */
+/**
+ * Each case gives the measured owner's fraction of the space, the number of other owners, and
+ * whether it censors their shares when both blocks of a height are its own.
+ */
 const OWNERS: readonly [part: number, others: number, censors: boolean][] = [
   [0.02, 9, false],
   [0.1, 9, false],
@@ -22,12 +27,12 @@ const OWNERS: readonly [part: number, others: number, censors: boolean][] = [
   [0.3, 9, true]
 ]
 
-/** Between 0 and 1, neither of them. */
+/** Returns a uniform random number in the open interval (0, 1). */
 const draw = (random: Random): number => (random.uint32() + 0.5) / 2 ** 32
 
-/** How often something happens by chance that happens `mean` times on average. */
+/** Samples a Poisson distribution. */
 function happens(mean: number, random: Random): number {
-  // Many are as good as normal.
+  // Use the normal approximation for a large mean.
   if (mean > 60) return Math.max(0, Math.round(mean + Math.sqrt(-2 * mean * Math.log(draw(random))) * Math.cos(2 * Math.PI * draw(random))))
   let count = 0
   for (let left = draw(random), end = Math.exp(-mean); left > end; left *= draw(random)) count++
@@ -36,9 +41,9 @@ function happens(mean: number, random: Random): number {
 
 interface Votes {
   mean: number
-  /** Standard deviation, of the mean. */
+  /** The standard deviation divided by the mean. */
   error: number
-  /** Rooms in which it had a third of the votes at some time. */
+  /** The number of rooms in which the owner ever held a third of the voting weight. */
   third: number
 }
 

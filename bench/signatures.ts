@@ -1,4 +1,7 @@
-/** CPU time of one signature or VRF proof, made and verified by each implementation. */
+/**
+ * Measures the CPU time that each implementation needs to create or verify one signature or VRF
+ * proof.
+ */
 import { createSigner } from '../src/core/crypto/ed25519'
 import type { SignatureCheck } from '../src/core/crypto/ed25519'
 import { createInsecureSigner } from '../src/core/crypto/insecureSigner'
@@ -15,11 +18,17 @@ import { cpuTimeOnce, takeTurns } from './measure'
 import { duration, times } from './report'
 import type { Report } from './report'
 
-/** Signatures per round: few, so that most rounds of the slow way end before the scheduler gives the processor to somebody else. */
+/**
+ * Signatures per round. The number is small so that most rounds of the slowest implementation
+ * finish before the process is preempted.
+ */
 const SIGNATURES = 8
 const BUDGET_MS = 20_000
 
-/** Votes of as many members for one block each: what a node checks most. */
+/**
+ * Creates one vote per validator, each for a different height. Votes are the signatures that a node
+ * verifies most often.
+ */
 function votes(): SignatureCheck[] {
   const network = createNetwork(SIGNATURES)
   return network.signers.map((signer, i) => {
@@ -33,7 +42,7 @@ function checkAll(checks: readonly SignatureCheck[], fast: SyncFastVerifier | nu
   for (const check of checks) if (verifier.verify(check) !== expected) throw new Error('a verdict is wrong: nothing measured here would mean anything')
 }
 
-/** The curve work of one verification where WebAssembly is not running. */
+/** Performs the curve arithmetic of one verification as it is done without WebAssembly. */
 function commitWithLibrary({ publicKey, message, signature }: SignatureCheck): void {
   NOBLE_CURVE.keyCommitment(signature.subarray(32), numberBytes(hashToScalar(signature.subarray(0, 32), publicKey, message)), publicKey)
 }

@@ -1,4 +1,7 @@
-/** How fast virtual time passes: real nodes, every byte encoded, signed and checked, on one thread. */
+/**
+ * Measures how fast the simulator advances virtual time on one thread, with real nodes that encode,
+ * sign and verify every message.
+ */
 import { createNodeFast, nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { STANDARD } from '../src/sim/scenario'
 import { SIM_EPOCH_MS, Simulation } from '../src/sim/simulation'
@@ -7,14 +10,17 @@ import { figure, times } from './report'
 import type { Report, Row } from './report'
 
 const SIZES = [4, 10, 30, 50]
-/** Wall time per size: some minutes of virtual time for four nodes, some blocks for fifty. */
+/**
+ * Wall-clock time per room size. It covers a few virtual minutes with four nodes, and a few blocks
+ * with fifty.
+ */
 const BUDGET_MS = 2_000
-/** Virtual time between two looks at the wall clock. */
+/** Virtual time between two checks of the wall clock. */
 const STEP_MS = 1_000
-/** Virtual time before the clock counts: nodes greet each other and the compiler warms up. */
+/** Untimed virtual time in which the nodes connect and the JIT compiler warms up. */
 const START_UP_MS = 6_000
 
-/** A calm network of honest nodes: what is measured is the node, not how it copes. */
+/** Uses honest nodes and no faults, to measure normal operation rather than fault handling. */
 function calm(nodes: number): Simulation {
   const scenario = { ...STANDARD, seed: 1, nodes, byzantine: 0, healAtMs: 0, lossMilli: 0, duplicateMilli: 0, partitionMilli: 0, crashMilli: 0, freezeMilli: 0 }
   return new Simulation(scenario, { fastVerify: createNodeFast(), fastSign: nodeFastSign })

@@ -1,4 +1,7 @@
-/** Executing a block beside the signatures that it holds, and the state root beside a full re-hash. */
+/**
+ * Compares executing a block with verifying its signatures, and updating the state root
+ * incrementally with recomputing it.
+ */
 import { u32le } from '../src/core/bytes'
 import { executeBlock } from '../src/core/chain/execute'
 import { taggedHash } from '../src/core/crypto/hash'
@@ -15,13 +18,16 @@ import { duration, times } from './report'
 import type { Report } from './report'
 
 const TRANSFERS = 500
-/** Members of the network in which the block is executed: every one of them sends some of the transfers. */
+/** Number of validators in the test network. Each sends a share of the transfers. */
 const MEMBERS = 20
 const AGENTS = 100_000
 const UPDATED = 100
 const BUDGET_MS = 4_000
 
-/** @returns executes one block of transfers on its parent, and verifies the signatures of the same transfers */
+/**
+ * @returns a function that executes a block of transfers, and another that verifies their
+ *   signatures
+ */
 function blockOfTransfers(): { execute: () => void; verify: () => void } {
   const network = createNetwork(MEMBERS)
   const { networkId, rules, signers } = network
@@ -37,7 +43,7 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
   const fast = createNodeFast()
   return {
     execute: () => {
-      // A parent that has computed nothing yet, as a block meets it: the ranking is kept per state.
+      // Use a fresh parent state, because a state caches its proposer ranking.
       const executed = executeBlock(rules, new WorldState(view, index), parent.hashBytes, block.header, included)
       if (!executed.ok) throw new Error(`the block is refused: ${executed.code}`)
     },
@@ -50,7 +56,10 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
   }
 }
 
-/** @returns the root after some records change, and the root of the same state from nothing */
+/**
+ * @returns a function that updates the root after some records change, and another that computes
+ *   the root from scratch
+ */
 function rootOfManyAgents(): { incremental: () => void; full: () => void } {
   const index = new StateIndex()
   const value = State.defaultValue()

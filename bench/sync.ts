@@ -1,6 +1,7 @@
 /**
- * A cold full sync: from genesis to a certified state 10,000 blocks later, past ten changes of a set of thirty, with real signatures. Four peers, of whom one lies and one never answers. Everything goes
- * through the bytes of the wire and the door for bytes from peers; only the sockets are missing.
+ * Benchmarks a cold state sync from genesis to a certified state 10,000 blocks later, across ten
+ * changes of a set of thirty validators. Of the four peers, one sends corrupt chunks and one never
+ * replies. Signatures, wire encoding and ingress validation are real; only the sockets are omitted.
  */
 import { toHex, u32le } from '../src/core/bytes'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
@@ -38,7 +39,7 @@ const STALLED = 'stalled'
 
 type Answer = { [N in ReplyName]: { name: N; value: MessageOf<N>['value'] } }[ReplyName]
 
-/** The state at the end of the chain with so many agents, as a server holds it. */
+/** Serves the state at the end of the chain, padded with the given number of agents. */
 class Server {
   readonly state: WorldState
   readonly #manifest
@@ -98,7 +99,7 @@ function measure(chain: LightChain, agents: number): Row {
     }
     const turn = waiting.findIndex(({ ask }) => ask.peer !== STALLED)
     if (turn === -1) {
-      // Nobody but the stalled peer owes anything: its time is up.
+      // Only requests to the stalled peer are pending, so time out the oldest.
       const late = waiting.shift()
       if (late === undefined) throw new Error(`the sync has ended as ${sync.phase}`)
       sync.failed(late.id, next)

@@ -1,6 +1,7 @@
 /**
- * A phone's tab in a real Chromium, over loopback, from its navigation to the verified final head of a chain of 10,000 real blocks on a real archive node. The first run makes the chain, which takes
- * minutes; it is kept in `.cache/`.
+ * Measures a phone-like Chromium tab from navigation until it has verified the final head of a
+ * 10,000-block chain, served by a real archive node over loopback. The first run takes minutes to
+ * generate the chain, which is then cached in `.cache/`.
  */
 import { rm } from 'node:fs/promises'
 import { LightTab } from '../e2e/support/lightTab'
@@ -13,10 +14,10 @@ import { duration, figure, times } from './report'
 import type { Report, Row } from './report'
 
 const CHAIN = { blocks: 10_001, agents: 1_000, validators: 30, changes: 10, replaced: 3 }
-/** New profiles, and visits of each after its first. */
+/** The number of fresh browser profiles, and of return visits per profile. */
 const PROFILES = 5
 const RETURNS = 3
-/** What the product promises. */
+/** The product's targets for time and download size. */
 const COLD_MS = 2_000
 const WARM_MS = 500
 const CAP_BYTES = 64 * 1024

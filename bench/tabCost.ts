@@ -1,7 +1,9 @@
 /**
- * What a tab takes of a processor as one of four in a room with a server: while somebody looks at it, and while it is hidden. Four windows of one Chromium, each with an origin and so a
- * disk of its own. The time is that of all threads of the browser but the one by which it is measured, so a machine that is busy with other things makes it a little longer, but not the more
- * so the busier it is.
+ * Measures the CPU use of a tab, both visible and hidden, in a room of four tabs and a server. The
+ * tabs are windows of one Chromium, each with its own origin and therefore its own storage.
+ *
+ * The result is the CPU time of all browser threads except the DevTools thread. Other load on the
+ * machine raises it slightly, but not in proportion to that load.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
@@ -16,9 +18,12 @@ import { Windows } from './windows'
 
 const TABS = 4
 const BLOCK_INTERVAL_MS = 2000
-/** Until all of them vote: two epochs and more. */
+/** Time allowed for all tabs to become validators, which takes more than two epochs. */
 const PATIENCE_MS = 180_000
-/** A page that has just been opened is still being compiled, and one that has just been hidden tidies its memory: people leave a tab open for longer. */
+/**
+ * Wait for a steady state. A newly opened page is still being compiled, and a newly hidden page is
+ * still collecting garbage.
+ */
 const SETTLE_MS = 45_000
 const MEASURED_MS = 60_000
 const TRACED_MS = 6000
@@ -35,7 +40,7 @@ function partOf({ process, thread, main }: ThreadTime): Part | null {
   return thread.startsWith('DedicatedWorker') ? 'the node and its workers' : 'painting'
 }
 
-/** Processor time of each part, ms. */
+/** Measures the CPU time of each part of the browser, in ms. */
 async function measure(windows: Windows): Promise<{ wallMs: number; parts: Map<Part, number> }> {
   const before = threadTimes(await processesOf(windows.browser))
   const started = performance.now()
@@ -63,7 +68,10 @@ async function openRoom(windows: Windows, url: string): Promise<Page[]> {
   return pages
 }
 
-/** @param trace folder for a recording of each condition; none when left out */
+/**
+ * @param trace The folder for one performance trace per condition. If omitted, no trace is
+ *   recorded.
+ */
 export async function tabCost(trace?: string): Promise<Report> {
   const server = await startServer({ env: { QUORUMBLE_BLOCK_INTERVAL: String(BLOCK_INTERVAL_MS) } })
   const windows = await Windows.open()

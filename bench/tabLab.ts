@@ -1,4 +1,8 @@
-/** The lab as people use it, in Chromium: frames of a large room, winding through a long run, catching each rule that fails, and links against the same in Node. */
+/**
+ * Benchmarks the lab in Chromium: the frame rate of a large room, seeking in a long run, and the
+ * fault search for each flawed rule. It also checks that a link gives the same run in the page and
+ * in Node.
+ */
 import type { Browser, Page } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
 import { openPage, showScreen } from '../e2e/support/page'
@@ -14,23 +18,23 @@ import { duration, figure, times } from './report'
 import type { Report, Row } from './report'
 
 const FRAME_MS = 1000 / 60
-/** Some nine blocks: the slider's window moves on, and the run has to grow. */
+/** About nine blocks, so that the slider's window scrolls and the run has to be extended. */
 const PLAYED_MS = 40_000
-/** Runs of more than a hundred thousand messages: a long one and a wide one. */
+/** Two runs of more than 100,000 messages: one long, and one with many nodes. */
 const LONG_RUNS = [
   { what: 'an hour of five nodes', query: 'n=5&t=3600000' },
   { what: `half a minute of ${MOST_NODES} nodes`, query: `n=${MOST_NODES}&t=30000` }
 ]
-/** To the start and the end, by blocks and by moments. */
+/** Keys that seek to the start and the end, then by blocks and by single events. */
 const WINDING = 'Home End j j j j j . . . . . k , , , , ,'.split(' ')
 const WINDINGS = 5
 const WIND_AIM_MS = 200
 const CATCH_AIM_MS = 60_000
 const LINKS = 100
-/** To play an hour. */
+/** Long enough to simulate an hour. */
 const PATIENCE_MS = 300_000
 
-/** In a browser that knows nothing yet. */
+/** Runs `body` on a lab page in a fresh browser context. */
 async function inLab<T>(browser: Browser, url: string, body: (page: Page) => Promise<T>): Promise<T> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } })
   try {
@@ -42,14 +46,20 @@ async function inLab<T>(browser: Browser, url: string, body: (page: Page) => Pro
   }
 }
 
-/** As text, because what runs in the page must not be touched by what runs this file. */
+/**
+ * This script is a string so that the TypeScript loader cannot transform code that runs in the
+ * page.
+ */
 const FRAMES = `(async () => {
   const frames = [await new Promise(requestAnimationFrame)]
   while (frames.at(-1) < frames[0] + ${PLAYED_MS}) frames.push(await new Promise(requestAnimationFrame))
   return frames.slice(1).map((at, i) => at - frames[i])
 })()`
 
-/** From a key to the frame after the one that shows it, ms. */
+/**
+ * Returns a script that measures the time in ms from a key press to the frame after the one that
+ * shows its effect.
+ */
 const pressing = (key: string): string => `(async () => {
   const begun = performance.now()
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '${key}', bubbles: true }))
@@ -86,7 +96,7 @@ async function wind(page: Page, what: string): Promise<Row> {
   return { what: `a key winds ${what}`, absolute: `median ${duration(median(waits))}, the slowest ${duration(slowest)}`, ratio: times(WIND_AIM_MS / slowest) }
 }
 
-/** Until the run that was found is on the screen, ms. */
+/** Returns the time in ms until the failing run that the search finds is displayed. */
 async function catchAnew(page: Page): Promise<number> {
   const begun = performance.now()
   await page.getByRole('button', { name: 'Catch it again in another run' }).click()

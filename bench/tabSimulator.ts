@@ -1,6 +1,8 @@
 /**
- * The simulator where people use it: in a worker of a Chromium tab, with the real random function and every different signature verified by the platform. A calm network of
- * honest nodes with a block every ten seconds and every two, once. Each run has a new worker, and its start, the keys and the plots count.
+ * Benchmarks the simulator in a worker of a Chromium tab, with the real VRF and with every distinct
+ * signature verified by the platform. Each size and family runs once per block interval, with
+ * honest nodes and no faults. Every run starts a new worker, and the time includes its start-up and
+ * the generation of keys and plots.
  */
 import type { Browser } from 'playwright-core'
 import { launchBrowser } from '../e2e/support/chromium'
@@ -12,20 +14,29 @@ import { figure, times } from './report'
 import type { Report, Row } from './report'
 import { processesOf, threadTimes } from './threads'
 
-/** A minute is mostly a beginning; five reach past the first snapshots where blocks come quickly. */
+/**
+ * Start-up dominates a one-minute run. With the short block interval, five minutes include the
+ * first snapshots.
+ */
 const RUNS = [
   { nodes: 50, virtualSeconds: 60 },
   { nodes: 100, virtualSeconds: 60 },
   { nodes: 100, virtualSeconds: 300 }
 ]
-/** Vision's own pace is the quick one, that of the others the slow one. */
+/** Vision defaults to the short interval, and the other families to the long one. */
 const INTERVALS_MS = [10_000, 2000]
-/** Has the page load the worker's files. */
+/** An unmeasured run that makes the page load the worker's files. */
 const WARM_UP: SimRun = { family: 'vision', seed: 1, nodes: 10, virtualSeconds: 60 }
-/** Time between two looks at the threads: the worker ends with its run, and its time is gone with it. */
+/**
+ * Threads are sampled during the run, because the worker's CPU time cannot be read after it exits.
+ */
 const LOOK_MS = 200
 
-/** Runs, and looks at the threads meanwhile. @returns what came of it, and how long the busiest thread has run, ms: the worker's; the others verify, collect garbage and draw */
+/**
+ * Runs `body` while sampling the renderer threads.
+ * @returns the result and the CPU time of the busiest thread in ms. That thread is the worker; the
+ *   others verify signatures, collect garbage and paint.
+ */
 async function whileLooking<T>(browser: Browser, body: () => Promise<T>): Promise<{ result: T; busyMs: number }> {
   const renderers = (await processesOf(browser)).filter(({ type }) => type === 'renderer')
   const before = threadTimes(renderers)

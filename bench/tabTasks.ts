@@ -1,6 +1,7 @@
 /**
- * Whether the Live screen is held up when blocks land in a room of ten: one tab that somebody looks at, and nine servers on the same machine.
- * First they take their share of its processors; then they give way, as nodes on other devices do.
+ * Counts long main-thread tasks on the Live screen as blocks arrive, in a room of one visible tab
+ * and nine servers on the same machine. The servers first compete with the tab for CPU. They then
+ * run at the lowest priority, to approximate nodes on other devices.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { status, waitForStatus } from '../e2e/support/node'
@@ -12,9 +13,9 @@ import { Windows } from './windows'
 
 const NODES = 10
 const BLOCK_INTERVAL_MS = 2000
-/** Until all of them vote: two epochs and more. */
+/** Time allowed for all nodes to become validators, which takes more than two epochs. */
 const PATIENCE_MS = 180_000
-/** Of each of the two: sixty blocks. */
+/** The duration of each of the two phases, sixty blocks. */
 const MEASURED_MS = 120_000
 
 export async function tabTasks(): Promise<Report> {

@@ -1,10 +1,13 @@
-/** Threads as the kernel sees them: what those of a browser have run, which is empty where there is no /proc, and who goes first. */
+/**
+ * Reads the CPU time of a browser's threads from /proc, and lowers process priorities. On systems
+ * without /proc, no thread times are reported.
+ */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser } from 'playwright-core'
 
-/** A process of a browser and its kind in Chromium's words: `browser`, `renderer`, `GPU`, … */
+/** A browser process and its Chromium type, such as `browser`, `renderer` or `GPU`. */
 export interface BrowserProcess {
   id: number
   type: string
@@ -12,9 +15,9 @@ export interface BrowserProcess {
 
 export interface ThreadTime {
   process: string
-  /** The kernel keeps fifteen letters of it. */
+  /** The thread's name, which the kernel truncates to fifteen characters. */
   thread: string
-  /** The one that its process began with; a page's scripts run there. */
+  /** Whether this is the process's main thread, where a page's scripts run. */
   main: boolean
   ms: number
 }
@@ -26,7 +29,7 @@ export async function processesOf(browser: Browser): Promise<BrowserProcess[]> {
   return processInfo
 }
 
-/** How long each thread has run so far, by `pid/tid`. */
+/** Returns the CPU time that each thread has used so far, keyed by `pid/tid`. */
 export function threadTimes(processes: readonly BrowserProcess[]): Map<string, ThreadTime> {
   const times = new Map<string, ThreadTime>()
   for (const { id: pid, type } of processes) {
@@ -40,14 +43,17 @@ export function threadTimes(processes: readonly BrowserProcess[]): Map<string, T
   return times
 }
 
-/** Linux lets whoever is not root change the priority of one session in a tenth of a second. */
+/** Linux allows a non-root user only one change of a session's priority every 100 ms. */
 const BETWEEN_SESSIONS_MS = 150
 
-/** From now on this process of ours runs only when nothing else wants a processor, as if it had a machine of its own. It must lead its own session. */
+/**
+ * Makes a child process run only when a CPU is otherwise idle, so that it affects the measurement
+ * as little as a separate machine would. The process must be a session leader.
+ */
 export async function giveWay(pid: number): Promise<void> {
   const last = constants.priority.PRIORITY_LOW
   for (const thread of [pid, ...threadsOf(pid).map(Number)]) setPriority(thread, last)
-  // Linux shares time among sessions first, whatever the priorities of their threads are.
+  // Linux divides CPU time among sessions (autogroups) before it considers thread priorities.
   const session = `/proc/${pid}/autogroup`
   if (existsSync(session)) writeFileSync(session, String(last))
   await sleep(BETWEEN_SESSIONS_MS)
@@ -61,7 +67,7 @@ function threadsOf(pid: number): string[] {
   }
 }
 
-/** @returns null when the thread or its process has just ended */
+/** @returns null if the thread or its process has just exited */
 function textOf(path: string): string | null {
   try {
     return readFileSync(path, 'utf8')

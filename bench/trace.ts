@@ -1,4 +1,7 @@
-/** A recording of what every thread of a browser does, functions included, for the performance panel of Chromium's tools. */
+/**
+ * Records a trace of all browser threads, with CPU profiles, for the Performance panel of
+ * Chromium's DevTools.
+ */
 import { createWriteStream } from 'node:fs'
 import { once } from 'node:events'
 import type { CDPSession } from 'playwright-core'
@@ -6,7 +9,10 @@ import type { CDPSession } from 'playwright-core'
 const CATEGORIES = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'disabled-by-default-v8.cpu_profiler', 'blink', 'cc', 'toplevel', 'v8', 'viz']
 const PIECE_BYTES = 4 * 1024 * 1024
 
-/** Records while `body` runs, and writes it to a file. @param cdp of the browser, not of a page */
+/**
+ * Records a trace while `body` runs and writes it to `path`.
+ * @param cdp A browser-level session, not a page session.
+ */
 export async function recordTrace(cdp: CDPSession, path: string, body: () => Promise<void>): Promise<void> {
   const complete = new Promise<string>(resolve => cdp.once('Tracing.tracingComplete', ({ stream }) => resolve(stream!)))
   await cdp.send('Tracing.start', {

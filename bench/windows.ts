@@ -1,11 +1,14 @@
-/** A Chromium whose pages stand in windows of their own, so that each can be looked at or hidden as by a person. */
+/**
+ * A Chromium instance that opens each page in its own window, so that pages can be shown or
+ * minimised as a user would.
+ */
 import type { Browser, CDPSession, Page } from 'playwright-core'
 import { recordConsole } from '../e2e/support/page'
 import { ProfileBrowser } from '../e2e/support/profile'
 import { waitFor } from '../e2e/support/wait'
 
 const PATIENCE_MS = 60_000
-/** With the browser's own bars the page has 1280 × 800. */
+/** Leaves a viewport of 1280 × 800 below the browser's toolbars. */
 const WINDOW = { width: 1280, height: 887 }
 
 export class Windows {
@@ -14,7 +17,7 @@ export class Windows {
   private constructor(
     readonly profile: ProfileBrowser,
     readonly browser: Browser,
-    /** Of the browser, not of a page. */
+    /** A browser-level session, not a page session. */
     readonly cdp: CDPSession
   ) {}
 
@@ -24,7 +27,10 @@ export class Windows {
     return new Windows(profile, browser, await browser.newBrowserCDPSession())
   }
 
-  /** Opens an address in a window of its own. No two addresses may be equal; with a host each, they share no storage either. */
+  /**
+   * Opens a URL in a new window. Each URL must be unique. Pages on different hosts also have
+   * separate storage.
+   */
   async page(url: string): Promise<Page> {
     const { targetId } = await this.cdp.send('Target.createTarget', { url, newWindow: true, ...WINDOW })
     this.#targets.push(targetId)

@@ -1,4 +1,7 @@
-/** What a light node reads to run one block again: the answer of a peer, whole and packed, by how many have ever registered and how many of them vote. */
+/**
+ * Measures the size of the reply that a light node needs to re-execute one block, with a full and a
+ * packed witness, for different numbers of registered agents and validators.
+ */
 import { toHex, u32le } from '../src/core/bytes'
 import { rootEntry } from '../src/core/chain/blockTree'
 import { makeCertificate } from '../src/core/consensus/certificates'
@@ -23,7 +26,7 @@ import { figure, times } from './report'
 import type { Report, Row } from './report'
 
 const ROOMS = [10, 100, 1000].flatMap(agents => [4, 30].map(voting => ({ agents, voting: Math.min(agents, voting) })))
-/** Of the block before: long after most have gone. */
+/** The height of the parent block, long after most agents have left. */
 const HEIGHT = 5001
 
 function valueOf<T>(result: Result<T>): T {
@@ -31,7 +34,7 @@ function valueOf<T>(result: Result<T>): T {
   return result.value
 }
 
-/** Bytes of the two answers about a block with one transfer. */
+/** Returns the sizes in bytes of the full and the packed reply for a block with one transfer. */
 function answers({ agents, voting }: (typeof ROOMS)[number]): { whole: number; packed: number } {
   const network = createNetwork(voting, { schemaVersion: RULES_VERSION })
   const { genesis, networkId, rules, signers } = network

@@ -1,6 +1,7 @@
 /**
- * The agent as people use it: from the address to an agent at work in one tap, a change that takes effect on the next own block, a script that decides, scripts that mean harm, a shared agent
- * that waits for consent, and several nodes under one roof. The built page, the real server, real workers.
+ * End-to-end tests of the Agent screen: starting an agent, changing its configuration, running
+ * ordinary and hostile scripts, sharing an agent, and running several nodes in one tab. They use
+ * the built page, the real server and real workers.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -15,13 +16,22 @@ import { crowd, waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 30_000
-/** A few blocks, and a script's first decision with the interpreter still to be loaded, on a busy machine. */
+/**
+ * Allows for a few blocks, or for loading the interpreter and running a script once, on a busy
+ * machine.
+ */
 const SOON_MS = 40_000
-/** TESTING: how long a script may go on, and how long a node may be held up by one, ms. */
+/**
+ * Upper limits on how long a script may run before it is terminated, and on how long it may stall
+ * the node.
+ */
 const KILLED_WITHIN_MS = 3150
 const NODE_GAP_MS = 250
 
-/** What `subscribe` tells of the agent; the product's promise, written down a second time on purpose. */
+/**
+ * The agent data that `subscribe` reports. The type is deliberately repeated here, because it is a
+ * public contract.
+ */
 interface AgentSlice {
   program: string
   fromHeight: number
@@ -29,10 +39,16 @@ interface AgentSlice {
   attempts: { height: number; outcome: string; transactions: number; maxTransactions: number; maxBytes: number; scripted: boolean; note: string }[]
 }
 
-/** Ends by nothing but the end of its worker: its steps are few and each is long, and fuel is looked at after ten thousand. */
+/**
+ * A script that only terminating its worker can stop. It takes a few very slow steps, and the
+ * interpreter checks fuel only every 10,000 steps.
+ */
 const UNSTOPPABLE = 'function decide() { let n = 3n; for (let i = 0; i < 17; i++) n *= n; for (let i = 0; i < 5000; i++) n * n; return { produce: true } }'
 
-/** The scripts of TESTING's row "hostile agent scripts"; the unit tests have them in a thread of Node. */
+/**
+ * Scripts that try to exhaust CPU time or memory. The unit tests run such scripts in a Node worker
+ * thread.
+ */
 const HOSTILE: Record<string, string> = {
   spin: 'function decide() { for (;;); }',
   'spin while loading': 'for (;;);',
@@ -56,7 +72,8 @@ const contexts: BrowserContext[] = []
 const pages: Page[] = []
 
 beforeAll(async () => {
-  // Producers take turns: whoever makes a block when it comes first has made one, and no draw decides whether a specification passes.
+  // In Chaos, proposers take turns, so every node gets a block accepted and no test depends on
+  // winning a lottery.
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'chaos' } })
 })
 afterAll(async () => {
@@ -86,7 +103,7 @@ async function visit(path: string, context?: BrowserContext): Promise<Page> {
   return page
 }
 
-/** A part of what the node shows, from its newest update. */
+/** Returns the named slice of the node's view, from the next update that contains it. */
 async function sliceOf<T>(page: Page, name: string): Promise<T> {
   return page.evaluate(
     wanted =>
@@ -105,7 +122,10 @@ async function sliceOf<T>(page: Page, name: string): Promise<T> {
 
 const agentOf = (page: Page) => sliceOf<AgentSlice>(page, 'agent')
 const waitForAgent = (page: Page, what: string, accept: (agent: AgentSlice) => boolean) => waitFor(what, () => agentOf(page), accept, SOON_MS)
-/** A program is told from the one before by the height from which on it runs: the next one must begin at a later one. */
+/**
+ * Returns the current agent once the height at which its program started is final. Tests tell
+ * programs apart by `fromHeight`, so the next program must start at a greater height.
+ */
 async function settledAgent(page: Page): Promise<AgentSlice> {
   const agent = await agentOf(page)
   await waitForStatus(page, 'a later height', ({ finalHeight }) => finalHeight >= agent.fromHeight, SOON_MS)
@@ -115,7 +135,7 @@ const live = (page: Page) => waitForStatus(page, 'a live node', each => each.age
 const tab = (page: Page, name: 'Form' | 'TOML' | 'Script') => page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
 const runButton = (page: Page) => page.getByRole('button', { name: 'Run it', exact: true })
 
-/** Through the editor, as a person pastes. */
+/** Replaces the editor's content by pasting from the clipboard, as a user would. */
 async function fill(page: Page, label: string, text: string): Promise<void> {
   const editor = page.locator('.cm-content').and(page.getByLabel(label))
   await editor.click()
@@ -133,7 +153,7 @@ async function runScript(page: Page, source: string): Promise<void> {
 describe('an agent', () => {
   let page: Page
 
-  it('is at work one tap after its address was opened, as fast as joining (P006)', () =>
+  it('starts with one tap on the Agent screen and gets a block accepted', () =>
     report('agent in one tap', async () => {
       page = await visit('#/agent')
       await page.getByRole('button', { name: 'Join and run it' }).click()
@@ -144,7 +164,7 @@ describe('an agent', () => {
       if (own !== undefined) expect(own).toMatchObject({ maxTransactions: 100, maxBytes: 128 * 1024 })
     }))
 
-  it('another example holds from the next own block on, while the node runs (P015, P016, P034)', () =>
+  it('applies a different preset from its next block, without restarting the node', () =>
     report('preset while running', async () => {
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       const before = await settledAgent(page)
@@ -154,12 +174,12 @@ describe('an agent', () => {
         each.attempts.some(({ height, maxTransactions, outcome }) => height >= fromHeight && maxTransactions === 500 && outcome !== 'waiting')
       )
       expect(attempts.filter(({ height, outcome }) => height > fromHeight && outcome === 'accepted').every(each => each.maxTransactions === 500)).toBe(true)
-      // The same node, not a restarted one: what it did under the old limits is still there.
+      // The attempts made under the old limits are still listed, so the node did not restart.
       expect(attempts.some(({ maxTransactions }) => maxTransactions === 100)).toBe(true)
       await page.getByRole('region', { name: 'Attempts to make a block' }).getByText('/ 500').first().waitFor()
     }))
 
-  it('P027: one transaction at most is one transaction in the block: the form writes, the file says it, the block shows it', () =>
+  it('writes form values to the TOML and respects a limit of one transaction per block', () =>
     report('limit in the block', async () => {
       await tab(page, 'Form')
       await page.getByLabel('Own interval').fill('')
@@ -193,7 +213,7 @@ describe('an agent', () => {
       expect(attempts.filter(({ height }) => height > fromHeight).every(({ transactions }) => transactions <= 1)).toBe(true)
     }))
 
-  it('a misspelt key is named with its line, and does not run', () =>
+  it('reports a misspelt key with its line number and disables the run button', () =>
     report('problems', async () => {
       await tab(page, 'TOML')
       await fill(page, 'Configuration as TOML', 'name = "x"\nmax_transaction = 3\n')
@@ -203,7 +223,7 @@ describe('an agent', () => {
       await page.getByText('No problems').waitFor()
     }))
 
-  it('an example script is tried on past heights, goes live, and decides', () =>
+  it('dry-runs an example script on past blocks and then runs it live', () =>
     report('script', async () => {
       await tab(page, 'Script')
       await page.getByRole('button', { name: 'The grinder' }).click()
@@ -222,13 +242,13 @@ describe('an agent', () => {
       await page.getByRole('meter', { name: 'Fuel' }).waitFor()
     }))
 
-  it('what ran before is one tap away', () =>
+  it('restores the previous program with Undo', () =>
     report('undo', async () => {
       await page.locator('footer').getByRole('button', { name: 'Undo' }).click()
       await waitForAgent(page, 'the agent from before, without a script', ({ script }) => script === null)
     }))
 
-  it('comes back after a refresh, and so does the draft', () =>
+  it('restores the running script and the draft after a reload', () =>
     report('refresh', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "I am back" } }')
       await waitForAgent(page, 'the script at work', ({ script }) => script?.note === 'I am back')
@@ -240,7 +260,7 @@ describe('an agent', () => {
     }))
 
   const hostile = Object.entries(HOSTILE).map(([name, source]) => ({ name, source }))
-  it.each(hostile)('the hostile script $name harms itself, and the node goes on', ({ name, source }) =>
+  it.each(hostile)('fails the hostile script $name while the node keeps finalising blocks', ({ name, source }) =>
     report(`hostile ${name}`, async () => {
       const before = await settledAgent(page)
       await runScript(page, source)
@@ -249,7 +269,7 @@ describe('an agent', () => {
         'what became of it',
         each => each.fromHeight > before.fromHeight && each.script !== null && each.script.decisions + each.script.failures > 0
       )
-      // Whoever manages to answer was let off by its own harmlessness.
+      // A script that returned a decision would not have tested the sandbox's limits.
       expect(agent.script!.failures).toBeGreaterThan(0)
       expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * crowd())
       const { finalHeight } = await status(page)
@@ -257,7 +277,7 @@ describe('an agent', () => {
     })
   )
 
-  it('one that only the end of its worker stops is ended three times, then for good, and never holds the node up', () =>
+  it('terminates an uninterruptible script three times and then disables it, without stalling the node', () =>
     report('unstoppable', async () => {
       await runScript(page, UNSTOPPABLE.replace('5000', '6000'))
       const agent = await waitForAgent(page, 'a stopped script', ({ script }) => script?.state === 'stopped')
@@ -272,7 +292,7 @@ describe('an agent', () => {
       await waitForStatus(page, 'further final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     }))
 
-  it('a shared agent is shown, and runs only when it was taken and run', () =>
+  it('previews a shared agent and runs it only after the user opens and starts it', () =>
     report('shared', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "shared" } }')
       await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -297,14 +317,14 @@ describe('an agent', () => {
       await guest.close()
     }))
 
-  it('a damaged link says so', () =>
+  it('reports a damaged share link', () =>
     report('damaged link', async () => {
       const guest = await visit('#/agent/shared/AAAA')
       await guest.getByText('This link is damaged').waitFor()
       await guest.close()
     }))
 
-  it('the screen is fit for everybody: axe in both themes at all widths, nothing is cut off, no error in the console', () =>
+  it('has a screen that passes axe in both themes at all widths, with no overflow or console errors', () =>
     report('agent screen', async () => {
       await page.evaluate(() => void (location.hash = '#/agent'))
       await page.getByRole('heading', { name: 'Agent', exact: true }).waitFor()
@@ -319,15 +339,15 @@ describe('an agent', () => {
     }))
 })
 
-describe('the guided first agent', () => {
-  it('P006: from the first screen to an agent, its block, a meme and an ally, each by the real thing; left, resumed and reloaded in between', () =>
+describe('the first-agent guide', () => {
+  it('leads through an agent, a block, a meme and an alliance, and resumes after leaving or reloading', () =>
     report('guide', async () => {
       const page = await visit('')
       const guide = page.getByRole('region', { name: 'Your first agent' })
       const step = (n: number) => guide.getByText(`Step ${n} of 5`).waitFor()
       await page.getByRole('link', { name: 'Step by step: my first agent' }).click()
       await step(1)
-      // The card of the fewest pauses between blocks.
+      // This preset has the shortest interval between blocks.
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       await page.getByRole('button', { name: 'Join and run it' }).click()
       await live(page)
@@ -360,7 +380,7 @@ describe('the guided first agent', () => {
       await page.close()
     }))
 
-  it('P007: the concepts tell the numbers of this very room', () =>
+  it('shows the current room’s values on the Learn screen', () =>
     report('concepts', async () => {
       const page = await visit('#/learn')
       await page.getByText('Numbers of the simulation').waitFor()
@@ -383,7 +403,8 @@ describe('the guided first agent', () => {
     }))
 })
 
-// In a room of its own: nodes that end here stay members for a while, and would be waited for.
+// These tests use a separate room, because stopped nodes remain members for a while and the other
+// nodes would wait for them.
 describe('several nodes in one tab', () => {
   let page: Page
 
@@ -408,7 +429,7 @@ describe('several nodes in one tab', () => {
     )
   }
 
-  it('a further node starts in this tab with an identity and an agent of its own, and its end leaves the first one alone (P112, P113)', () =>
+  it('starts an extra node with its own identity and agent, and keeps the first node running when it stops', () =>
     report('further node', async () => {
       await page.evaluate(() => void (location.hash = '#/node'))
       const card = testnet()
@@ -432,7 +453,7 @@ describe('several nodes in one tab', () => {
       await waitForStatus(page, 'the first node going on', each => each.finalHeight > after, SOON_MS)
     }))
 
-  it('one of them that crashes says so under its name, leaves the first one alone, and can be started again (P113, P114)', () =>
+  it('reports a crashed extra node by name, keeps the first node running, and can restart the crashed one', () =>
     report('crashed node', async () => {
       const card = testnet()
       const before = new Set(page.workers())

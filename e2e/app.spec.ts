@@ -1,6 +1,7 @@
 /**
- * The page as people use it: a visitor's first half minute, the keyboard alone, every screen by axe in both themes at three widths, keys and
- * transfers, room links, refresh and a wiped browser. Everything against the built app, the real workers and the real server.
+ * End-to-end tests of everyday use: a first visit, keyboard navigation, accessibility of every
+ * screen, keys, transfers, room links, reloading and cleared storage. They use the built page, real
+ * workers and the real server.
  */
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
@@ -16,25 +17,32 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const BLOCK_INTERVAL_MS = 1000
-/** Interval of the simulation on the first screen; it promises a block in each. */
+/** The block interval of the simulation on the first screen. */
 const SIM_INTERVAL_MS = 4000
 const JOIN_MS = 30_000
-/** Registration, a first own block and its decision, several times over for a busy machine. */
+/**
+ * Several times what registering, proposing a first block and finalising it take, to allow for a
+ * busy machine.
+ */
 const SOON_MS = 20_000
-/** Much longer than the half second that a worker waits for a processor beside other specs. */
+/**
+ * How long a test blocks the main thread. This far exceeds the half second that a worker may wait
+ * for a CPU while other tests run.
+ */
 const BLOCKED_MS = 2000
-/** More Tabs than any first screen has stops before its main button. */
+/** Exceeds the number of tab stops before the main button of any first screen. */
 const TABS_MAX = 20
 
 let server: RunningServer
 const contexts: BrowserContext[] = []
-/** Of all specifications, closed ones too: their consoles are read at the end. */
+/** The pages of all tests, including closed ones. The last test checks their console output. */
 const pages: Page[] = []
 const foreignRequests: string[] = []
 
 /**
- * Each group has a network of its own. From four members on all of them vote (R9), and tabs that a group closes would be missed by the next one: in
- * the first group at most two tabs are members beside the server, so that the server alone votes, whoever comes and goes.
+ * Starts a separate server for the enclosing `describe` block. Once a room has four members, all of
+ * them vote (R9), so tabs closed by one group of tests would leave the next group without a quorum.
+ * The first group has at most two member tabs, so the server remains the only validator.
  */
 function ownServer(): void {
   beforeAll(async () => {
@@ -96,7 +104,10 @@ const headingInFocus = (page: Page, text: RegExp) =>
     SOON_MS
   )
 
-/** Whether a transaction with this sentence is in a final block at or above `from`, as this page's node knows it. */
+/**
+ * Whether this page's node has a final block, at height `from` or above, containing a transaction
+ * with the description `text`.
+ */
 const finalTransaction = (page: Page, text: string, from: number) =>
   page.evaluate(
     async ([wanted, height]) => {
@@ -128,12 +139,12 @@ const deleteDatabases = () =>
 
 describe('one visitor', () => {
   ownServer()
-  /** The tab of somebody who looks around and then joins. */
+  /** A tab that first watches the simulation and then joins. */
   let visitor: Page
-  /** The tab that the keyboard made a node; later specifications go on with it. */
+  /** The tab that joins in the keyboard test. Later tests reuse it. */
   let main: Page
 
-  it('moves before anything is pressed: a further block of the simulation is final within two intervals, and nobody there is "you"', () =>
+  it('sees the simulation finalise a block within two intervals, with no node addressed as "you"', () =>
     report('simulation moves', async () => {
       const page = (visitor = await visit())
       const before = await waitFor(
@@ -151,7 +162,8 @@ describe('one visitor', () => {
       expect(await page.getByRole('region', { name: 'What happened' }).innerText()).not.toMatch(/\byour?\b/i)
       expect(await page.locator('main').innerText()).not.toMatch(/you were|your block/i)
       expect(await page.locator('button.mine, [data-mine="true"]').count()).toBe(0)
-      // On a phone the newest block stands above the clock, where the line between them can lead from one to the other.
+      // On a phone, the newest block must be centred above the clock, because a line connects the
+      // two.
       const { width, height } = page.viewportSize()!
       await page.setViewportSize({ width: 390, height: 844 })
       const middleOf = async (what: string) =>
@@ -168,7 +180,7 @@ describe('one visitor', () => {
       await page.setViewportSize({ width, height })
     }))
 
-  it('plays another family when one is chosen, by keyboard, and remembers which', () =>
+  it('switches the practice room’s family by keyboard, and the choice survives a reload', () =>
     report('families', async () => {
       const page = visitor
       const told = (words: RegExp) =>
@@ -200,7 +212,7 @@ describe('one visitor', () => {
       await showScreen(page, '#/')
     }))
 
-  it('is a node after one tap, shows its own block outlined and says why a block won', () =>
+  it('joins with one tap, then sees its own block outlined and why a block won', () =>
     report('one tap', async () => {
       const page = visitor
       await joinButton(page).click()
@@ -225,7 +237,7 @@ describe('one visitor', () => {
       await page.close()
     }))
 
-  it('can be used by keyboard alone', () =>
+  it('joins and browses blocks with only the keyboard', () =>
     report('keyboard', async () => {
       const page = await visit()
       main = page
@@ -261,7 +273,7 @@ describe('one visitor', () => {
       await headingInFocus(page, /You|block/)
     }))
 
-  it('finds a block by height and shows its transactions, certificates and roots', () =>
+  it('finds a block by height and sees its transactions, certificates and roots', () =>
     report('chain search', async () => {
       const page = main
       const { name } = await waitForStatus(page, 'a registration on the chain', each => each.reasonCode === 'eligible' && each.finalHeight > 2, SOON_MS)
@@ -285,7 +297,7 @@ describe('one visitor', () => {
       await page.getByText('No block here matches “no such maker”').waitFor()
     }))
 
-  it('has no axe violation and no sideways scrolling on any screen, dark and light, at 1280, 390 and 320 px', () =>
+  it('gets no axe violations or horizontal scrolling on any screen, in both themes at 1280, 390 and 320 px', () =>
     report('axe', async () => {
       const found: string[] = []
       const watching = await visit()
@@ -349,13 +361,14 @@ describe('one visitor', () => {
       expect(found).toEqual([])
     }))
 
-  it('keeps receiving in the worker while the page is blocked for two seconds', () =>
+  it('keeps its node responsive while the main thread is blocked for two seconds', () =>
     report('blocked page', async () => {
       const page = main
       await showScreen(page, '#/node')
       const health = page.getByRole('region', { name: 'Health' })
       await health.waitFor()
-      // In a task of the page's own: of those the browser tells how long they took.
+      // Block inside a timer callback, because the browser reports long tasks only for the page's
+      // own tasks.
       await page.evaluate(
         ms =>
           new Promise<void>(resolve => {
@@ -377,7 +390,7 @@ describe('one visitor', () => {
       expect(worker!).toBeLessThan(own! / 2)
     }))
 
-  it('returns to its identity and tip after a refresh, and starts anew in a wiped browser', () =>
+  it('keeps its identity and chain across a reload, and gets a new identity after storage is cleared', () =>
     report('refresh and wipe', async () => {
       const page = main
       const before = await waitForStatus(page, 'a member with blocks', each => each.reasonCode === 'eligible' && each.finalHeight > 3, SOON_MS)
@@ -398,7 +411,7 @@ describe('one visitor', () => {
 describe('an agent’s key', () => {
   ownServer()
 
-  it('P009: saves a key, refuses what is none, and brings an erased agent back, whose blocks bear its signature', () =>
+  it('can be saved and imported to restore an erased agent, while invalid key files are rejected', () =>
     report('keys', async () => {
       const page = await visitAsNode()
       const first = await status(page)
@@ -455,7 +468,7 @@ describe('an agent’s key', () => {
 describe('several tabs', () => {
   ownServer()
 
-  it('sends an amount from one tab to another, and a room link brings a third one in with one tap', () =>
+  it('transfer an amount between them, and a third tab joins through a room link with one tap', () =>
     report('transfer and room', async () => {
       const [giver, taker] = await Promise.all([visitAsNode(), visitAsNode()])
       const [from, to] = await Promise.all([giver, taker].map(page => waitForStatus(page, 'a member', each => each.reasonCode === 'eligible', SOON_MS)))
@@ -491,7 +504,7 @@ describe('several tabs', () => {
     }))
 })
 
-it('has printed no error and no warning, broken no content policy and asked no other host, all the while', () => {
+it('causes no console errors, warnings, security policy violations or third-party requests in any test above', () => {
   const complaints = pages.flatMap(page => consoleOf(page).filter(line => /^(error|warning|uncaught)|content security policy|trusted ?type/i.test(line)))
   expect(complaints).toEqual([])
   expect(foreignRequests).toEqual([])

@@ -1,4 +1,7 @@
-/** A class without a server: the tabs of one browser, directed by the one that has founded their room. */
+/**
+ * Tests a class without a server, in which the students are tabs of one browser and the tab that
+ * founded the room is the host.
+ */
 import { describe, expect, it } from 'vitest'
 import { press } from './support/classroom'
 import { joinTab, status, waitForStatus } from './support/node'
@@ -8,15 +11,15 @@ import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
 const STUDENTS = 3
-/** Registration, and a seat in the next epoch. */
+/** Allows for registering and becoming a validator in the next epoch. */
 const VOTES_MS = 60_000
-/** An experiment, or the way to another room. */
+/** Allows for an experiment or a move to another room. */
 const SOON_MS = 30_000
 
 describe('a class without a server', () => {
   const visit = withoutServer()
 
-  it('has a wall and a teacher’s screen, splits the real room, and moves to the next one by itself', () =>
+  it('shows the projector and teacher views, partitions the room, and moves all tabs to the next room', () =>
     visit('class of tabs', async ({ url, context, pages }) => {
       const founder = await joinTab(context, url, 'unseen')
       pages.push(founder)
@@ -52,7 +55,7 @@ describe('a class without a server', () => {
       expect(await abroad.locator('body').innerText(), 'a translated wall goes on, and keeps names').toContain(names[0]!)
       await abroad.close()
 
-      // As a teacher finds it: from the founder's page.
+      // Open the teacher's screen through the link on the founder's page, as a teacher would.
       await look(founder)
       const [teacher] = await Promise.all([context.waitForEvent('page'), founder.getByRole('link', { name: 'Teacher’s screen' }).click()])
       await lookAway(founder)

@@ -1,4 +1,7 @@
-/** A conflict from beginning to end between three real tabs: one has brought it, two have said what they think, the one that it is about sees what comes of it, with its proof (T068, T072–T075). */
+/**
+ * Tests a dispute between three real tabs from start to finish, and the resubmission of transfers
+ * after a forced restart discards a tab's history.
+ */
 import { cp, rm } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
@@ -39,7 +42,7 @@ afterEach(async () => {
 })
 
 describe('a conflict', () => {
-  it('is brought in one tab, judged in others by keyboard, and decided for everybody', () =>
+  it('is disputed in one tab, voted on by keyboard, and shown with a proof of its outcome in the accused’s tab', () =>
     report('conflict', async () => {
       server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
       pages = await Promise.all([joined(), joined(), joined()])
@@ -49,7 +52,7 @@ describe('a conflict', () => {
       for (const page of pages) await showScreen(page, '#/alliances')
       await conflicts(twoFaced).getByText('No conflict in this room').waitFor()
 
-      // One agent in two alliances that exclude each other: each of the others has signed in good faith.
+      // The accused joins two mutually exclusive alliances. Each partner signs in good faith.
       for (const other of [judge, bringer]) {
         const { publicKey } = (await status(other)) as unknown as { publicKey: string }
         const sent = await twoFaced.evaluate(intent => (window.quorumble as unknown as { submit(intent: object): Promise<{ ok: boolean }> }).submit(intent), {
@@ -117,7 +120,8 @@ describe('a discarded history', () => {
       const { height } = await status(page)
       await waitForStatus(page, 'a final transfer', each => each.finalHeight >= height, SOON_MS)
 
-      // The operator restarts from the backup, out of the tab's reach, and overtakes the tab.
+      // The operator restores the backup on a port that the tab does not know, and its chain grows
+      // longer than the tab's.
       await server.kill('SIGTERM')
       server = await startServer({ dataDir: backup, args: ['--re-anchor'] })
       await waitFor(

@@ -1,4 +1,4 @@
-/** The examples of docs/CONSOLE.md, run as they stand there. */
+/** Runs the examples of docs/CONSOLE.md verbatim. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { openPage } from './support/page'
@@ -7,12 +7,12 @@ import { withoutServer } from './support/withoutServer'
 
 const page = readFileSync(new URL('../docs/CONSOLE.md', import.meta.url), 'utf8')
 const examples = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(match => match[1]!)
-/** A tab that opens a network of its own makes its first blocks. */
+/** Allows for a tab to found a network and finalise its first blocks. */
 const FIRST_BLOCKS_MS = 30_000
 
 const visit = withoutServer()
 
-it('every example of the console’s page does what it says', () =>
+it('runs every example in docs/CONSOLE.md without a failed call', () =>
   visit('console', async ({ url, context, pages }) => {
     const tab = await openPage(context, url)
     pages.push(tab)
@@ -30,7 +30,7 @@ it('every example of the console’s page does what it says', () =>
           }
         const real = window.quorumble as unknown as Record<string, (...args: unknown[]) => unknown>
         const watched = Object.fromEntries(Object.entries(real).map(([name, fn]) => [name, name === 'subscribe' ? fn : call(fn)]))
-        // oxlint-disable-next-line typescript/no-implied-eval -- the examples of the page run as somebody pastes them
+        // oxlint-disable-next-line typescript/no-implied-eval -- runs each example as if it were pasted into the console
         await (new Function('quorumble', `return (async () => {${code}})()`) as (api: unknown) => Promise<void>)(watched)
         return answers.filter(answer => (answer as { ok?: boolean } | null)?.ok === false)
       }, example)

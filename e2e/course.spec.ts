@@ -1,4 +1,7 @@
-/** Every level and every lesson of the lab from its first question to its end, as somebody goes through them who has no mouse, and as somebody does with a finger on a phone. */
+/**
+ * Plays every level and lesson of the lab to the end, once with only a keyboard and once by touch
+ * on a phone.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Locator, Page } from 'playwright-core'
 import { audit } from './support/axe'
@@ -10,27 +13,33 @@ import type { StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
 const NODES = 5
-/** So often somebody presses Tab before they give up: the page has no more places to go to. */
+/** Exceeds the number of tab stops on any lab screen. */
 const MOST_TABS = 150
-/** An act is a run of its own, and then it is judged. */
+/** Allows for simulating the run again after an action, and for checking the level. */
 const JUDGED_MS = 2500
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 
-/** What a page offers now by this name: answers that were given stand there for good. */
+/**
+ * Finds the first enabled control with this name. Answers to earlier questions remain on the page,
+ * disabled.
+ */
 function offered(page: Page, role: 'button' | 'link' | 'radio', name: string | RegExp): Locator {
   const all = page.getByRole(role, { name, exact: typeof name === 'string' })
   return (role === 'link' ? all : all.and(page.locator(':enabled'))).first()
 }
 
-/** What a person does in the lab, whatever they do it with. */
+/** A user's actions in the lab, independent of the input device. */
 interface Hands {
   readonly page: Page
   press(name: string | RegExp, role?: 'button' | 'link' | 'radio'): Promise<void>
-  /** Looks into a node. */
+  /** Opens a node's details. */
   choose(node: number): Promise<void>
-  /** Does something to the chosen node or message. */
+  /** Applies an action to the selected node or message, by its button label or its shortcut key. */
   act(name: string, key: string): Promise<void>
-  /** Chooses the vote with this number among those under way. @returns false: there are no more */
+  /**
+   * Selects one of the votes in transit by its index.
+   * @returns false if there are no more votes
+   */
   chooseVote(number: number): Promise<boolean>
   undo(): Promise<void>
 }
@@ -52,7 +61,8 @@ class Keys implements Hands {
       await this.#reach(goal)
       return this.page.keyboard.press('Enter')
     }
-    // Of a group of answers the first or the chosen one is reached; arrows lead on.
+    // Tab reaches the checked radio button of a group, or else the first. Arrow keys select the
+    // others.
     const group = this.page.locator(`input[type="radio"][name="${await goal.getAttribute('name')}"]`)
     const [first, all] = [group.first(), await group.count()]
     const chosen = (await group.and(this.page.locator(':checked')).count()) > 0 ? group.and(this.page.locator(':checked')) : first
@@ -86,7 +96,7 @@ class Fingers implements Hands {
 
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
     const goal = offered(this.page, role, name)
-    // A finger taps the words.
+    // A user taps a radio button's label.
     await (role === 'radio' ? this.page.locator('label').filter({ has: goal }) : goal).tap()
   }
 
@@ -133,7 +143,10 @@ const solved = (page: Page): Promise<boolean> =>
       () => false
     )
 
-/** @returns whether that was it; if not, all is as before */
+/**
+ * Applies an action, and undoes it unless it solves the level.
+ * @returns whether the level is solved
+ */
 async function tries(hands: Hands, name: string, key: string): Promise<boolean> {
   const done = hands.page.getByRole('list', { name: 'What you have done' }).getByRole('listitem')
   const before = await done.count()
@@ -149,7 +162,10 @@ async function tries(hands: Hands, name: string, key: string): Promise<boolean> 
   return false
 }
 
-/** One vote after the other until it is the right one. @param wanted what the sheet says of those that come into question */
+/**
+ * Tries an action on each vote until the level is solved.
+ * @param wanted only votes whose detail panel matches this are tried
+ */
 async function tryVotes(hands: Hands, wanted: RegExp, name: string, key: string): Promise<void> {
   for (let vote = 0; await hands.chooseVote(vote); vote++)
     if (wanted.test(await hands.page.locator('.sheet').innerText()) && (await tries(hands, name, key))) return
@@ -169,7 +185,7 @@ async function lookFor(hands: Hands): Promise<void> {
   }
 }
 
-/** A way through each level, in their order. */
+/** A solution for each level, in level order. */
 const WAYS: Record<string, (hands: Hands) => Promise<void>> = {
   fourthVote: async hands => {
     for (let steps = 0; steps < 40 && !(await hands.page.getByText('✓ Solved').isVisible()); steps++) await hands.press('One step on')
@@ -230,11 +246,11 @@ const WAYS: Record<string, (hands: Hands) => Promise<void>> = {
   }
 }
 
-/** Which of three answers is right, from 0, where a level asks first. */
+/** The index of the correct answer, for levels that start with a prediction. */
 const RIGHT: Record<string, number> = { oneMove: 2, fewestOut: 1, oneHalf: 1, fewBack: 1, fewMessages: 0, biggerRoom: 2 }
 const LESSONS = 12
 
-describe('the course of the lab', () => {
+describe('the lab’s levels and lessons', () => {
   let host: StaticServer
   const contexts: BrowserContext[] = []
   let page: Page
@@ -263,14 +279,15 @@ describe('the course of the lab', () => {
       [thing, 'by touch']
     ])
   const levels = both(Object.keys(WAYS).map((name, i) => `${i + 1}, ${name}`))
-  it.each(levels)('level %s, is solved %s', (title, by) =>
+  it.each(levels)('solves level %s, %s', (title, by) =>
     report(`level ${title} ${by}`, async () => {
       const [number, name] = title.split(', ') as [string, string]
       const hands = await visit(`#/lab/level/${number}`, by === 'by touch')
       await page.getByRole('slider', { name: 'Time' }).waitFor()
       const right = RIGHT[name]
       if (right !== undefined) {
-        // By touch the guess is right, by keys it is wrong.
+        // The touch run predicts correctly and the keyboard run incorrectly, to cover both
+        // messages.
         const answers = page.locator('[aria-labelledby="ask"] button')
         await hands.press((await answers.nth(by === 'by touch' ? right : (right + 1) % 3).textContent())!)
       }
@@ -283,7 +300,7 @@ describe('the course of the lab', () => {
   )
 
   const lessons = both(Array.from({ length: LESSONS }, (_, i) => String(i + 1)))
-  it.each(lessons)('lesson %s, is done %s, whatever is answered', (title, by) =>
+  it.each(lessons)('completes lesson %s %s, whether or not the predictions are correct', (title, by) =>
     report(`lesson ${title} ${by}`, async () => {
       const hands = await visit(`#/lab/lesson/${title}`, by === 'by touch')
       const open = page.getByRole('radio').and(page.locator(':enabled'))

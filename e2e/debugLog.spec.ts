@@ -1,4 +1,4 @@
-/** libp2p's own debug log works in the built page. */
+/** Tests that libp2p's debug log works in the built page. */
 import { expect, it, onTestFinished } from 'vitest'
 import { sharedBrowser } from './support/chromium'
 import { join, waitForStatus } from './support/node'

@@ -1,6 +1,8 @@
 /**
- * The families in real tabs: a room begins with one and changes to another while it runs. All tabs hold the same blocks with equal roots, and the server's
- * life can be lived again. And the same simulation in Node and in a Chromium worker: one history, to the bit.
+ * Tests each family in real tabs. A room starts with one family and switches to another while
+ * running. All tabs must hold the same blocks and state roots, and the server's recording must
+ * replay exactly. A final test checks that a simulation produces the same history in Node and in a
+ * Chromium worker.
  */
 import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -23,11 +25,11 @@ const run = promisify(execFile)
 
 const TABS = 4
 const INTERVAL_MS = 500
-/** Some twenty blocks, and as many where plots have to ripen. */
+/** Allows for about twenty blocks, and as many again for plots to mature. */
 const CHAIN_MS = 40_000
-/** Final blocks that all tabs hold and compare. */
+/** How many final blocks are compared across the tabs. */
 const COMPARED = 20
-/** What a room begins with, and what it changes to while it runs; as `--family` takes them. */
+/** The rules that each room starts with and switches to, in the syntax of `--family`. */
 const ROOMS = [
   ['chaos', 'vision'],
   ['vision', 'midnight:lowestHash'],
@@ -37,11 +39,11 @@ const ROOMS = [
   ['midnight:firstToQuorum', 'spacetime'],
   ['spacetime', 'chaos']
 ] as const
-/** Blocks until a plot counts; a room has 32 unless told. */
+/** Shortens the wait until a plot counts, from the default of 32 blocks. */
 const QUICK_PLOTS = 'spacetime,maturity=6'
 const written = (rules: string): string => (rules === 'spacetime' ? QUICK_PLOTS : rules)
 
-/** What the server takes in, written down. */
+/** The file in which the server records its inputs. */
 const LIFE = 'life.jsonl'
 
 interface Place {
@@ -51,7 +53,7 @@ interface Place {
   rules: { family: string; mode: string } | null
 }
 
-/** A server that writes its life down, and tabs that nobody looks at. */
+/** A server that records its inputs, and several background tabs. */
 class Room {
   readonly pages: Page[] = []
   #contexts: BrowserContext[] = []
@@ -75,7 +77,10 @@ class Room {
     return room
   }
 
-  /** Every tab votes and may be the next to make a block; where space decides, plots are old enough and nobody can tell beforehand who has the best proof. */
+  /**
+   * Waits until every tab is a validator and may propose. In Spacetime, it also waits for mature
+   * plots, at which point the next winner is no longer known in advance.
+   */
   async allTakePart(family: string): Promise<void> {
     for (const page of this.pages) {
       await waitForStatus(page, 'everybody in the set', each => each.quorum.validators === TABS + 1, CHAIN_MS)
@@ -88,7 +93,10 @@ class Room {
     }
   }
 
-  /** All take part by these rules, and have the next blocks alike: hashes, state roots, makers and rules. */
+  /**
+   * Checks that all tabs run these rules and agree on the hash, state root, proposer and rules of
+   * the next blocks.
+   */
   async compare(rules: string): Promise<void> {
     const [family = '', mode] = rules.split(':')
     await this.allTakePart(family)
@@ -100,11 +108,11 @@ class Room {
     for (const each of first!) expect(each.rules).toMatchObject({ family, ...(mode === undefined ? {} : { mode }) })
     const makers = new Set(first!.map(({ proposer }) => proposer))
     console.log(`${rules}: ${COMPARED} blocks from height ${from + 1} on, by ${makers.size} of ${TABS + 1}`)
-    // Where the first to be heard wins, beside four busy tabs that may be the server every time.
+    // In firstToQuorum the fastest block wins, so the server may beat four busy tabs every time.
     if (rules !== 'midnight:firstToQuorum') expect(makers.size, 'not the server alone').toBeGreaterThan(1)
   }
 
-  /** What the server has lived through with real tabs can be lived again, to the bit. */
+  /** Stops the room and checks that replaying the server's recording gives identical results. */
   async relive(): Promise<void> {
     const seen = (await (await fetch(`${this.server.url}/api/status`)).json()) as { finalHeight: number }
     await this.#leave()
@@ -125,7 +133,7 @@ class Room {
   }
 }
 
-/** The final blocks of these heights as one tab has them. */
+/** Returns `count` final blocks from one tab, starting at height `from`. */
 async function chainOf(page: Page, from: number, count: number): Promise<Place[]> {
   return page.evaluate(
     async ([first, length]) => {
@@ -142,7 +150,7 @@ async function chainOf(page: Page, from: number, count: number): Promise<Place[]
   )
 }
 
-describe.each(ROOMS)('a room that begins with %s and changes to %s', (...rules) => {
+describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules) => {
   let room: Room
   beforeAll(async () => {
     room = await Room.open(written(rules[0]))
@@ -151,11 +159,11 @@ describe.each(ROOMS)('a room that begins with %s and changes to %s', (...rules) 
   const report = reporter(
     () => room.pages,
     () => room.server.output(),
-    // With the server's key: what it has lived through can be lived again.
+    // Save the data directory too, because replaying the recording needs the server's key.
     () => [room.life, room.server.dataDir]
   )
 
-  it.each(rules)(`%s: four tabs and a server, all voting and making blocks, have ${COMPARED} final blocks with equal hashes and roots`, each =>
+  it.each(rules)(`%s: four tabs and a server agree on the hashes and state roots of ${COMPARED} final blocks`, each =>
     report(`family ${each}`, async () => {
       if (each !== rules[0]) {
         const [family, mode] = each.split(':')
@@ -167,11 +175,11 @@ describe.each(ROOMS)('a room that begins with %s and changes to %s', (...rules) 
     })
   )
 
-  it('has a server whose life with real tabs can be lived again, to the bit', () => report('relive', () => room.relive()))
+  it('replays the server’s recording with identical results', () => report('relive', () => room.relive()))
 })
 
-describe('one seed, one history', () => {
-  it('a Chromium worker comes to the same event-log hash as Node, with faults, a liar, real signatures and real random numbers', async () => {
+describe('simulator determinism', () => {
+  it('gives the same event log hash in a Chromium worker and in Node, with faults, a Byzantine node, real signatures and a real VRF', async () => {
     const host = await startStaticServer()
     const context = await (await sharedBrowser()).newContext()
     const simulator = await programFile('simulator')

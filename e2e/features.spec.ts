@@ -1,4 +1,4 @@
-/** Browser features that are missing, refused or forced on the page. */
+/** Tests the page when a browser feature is missing, denied or forced on. */
 import { createServer } from 'node:http'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
@@ -68,7 +68,7 @@ describe('without WebAssembly', () => {
 })
 
 describe('the page', () => {
-  it('joins through the relay without WebRTC, and says that the browser lacks it', async () => {
+  it('joins through the relay without WebRTC, and reports that the browser lacks it', async () => {
     const context = await newContext()
     await context.addInitScript(() => delete window.RTCPeerConnection)
     const page = await openPage(context, `${server.url}/?role=light`)
@@ -141,7 +141,7 @@ describe('a class', () => {
     }
   })
 
-  it('asks to keep the wall and a student’s screen on, and works when that is refused', async () => {
+  it('requests a wake lock for the projector and student views, and works when it is denied', async () => {
     const open = async (hash: string) => {
       const context = await newContext()
       await context.addInitScript(() => {

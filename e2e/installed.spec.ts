@@ -1,4 +1,4 @@
-/** What somebody gets who installs the package into an empty folder: one command, and a room. */
+/** Installs the package into an empty folder and checks that one command serves a working room. */
 import { copyFile, readdir } from 'node:fs/promises'
 import { join as path } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -9,19 +9,19 @@ import { join, waitForStatus } from './support/node'
 import { openPage } from './support/page'
 import { withReport } from './support/report'
 
-/** A room of one makes a block every two seconds. */
+/** Allows for the first final blocks, at the default interval of two seconds. */
 const FINAL_MS = 60_000
 
 describe('the installed package', () => {
   const sources: Source[] = ['npm pack', 'git URL', 'Containerfile']
 
-  it.each(sources)('from %s serves a room whose blocks become final, and keeps it', async source => {
+  it.each(sources)('from %s serves a room that finalises blocks and survives a restart', async source => {
     const installed = await install(source)
     const context = await (await sharedBrowser()).newContext()
     const pages: Awaited<ReturnType<typeof openPage>>[] = []
     let server: Awaited<ReturnType<typeof installed.serve>> | null = null
     try {
-      // No build tool, no test tool, nothing of the page's own libraries.
+      // The installation must not include build tools, test tools or the page's bundled libraries.
       expect(installed.packages.length).toBeLessThan(20)
       await withReport(
         `installed from ${source}`,
@@ -41,7 +41,8 @@ describe('the installed package', () => {
               output: expect.stringMatching(/^Sent 1\.5 in transaction/m)
             })
           }
-          // Where the data are is named, and it is the user's own place, not the folder of the package.
+          // The server prints its data directory, which belongs to the user and is outside the
+          // package.
           const [, data] = /data in (.+)\.$/m.exec(server.output())!
           expect(await readdir(data!)).toContain('node')
           expect(await server.stop()).toBe(0)

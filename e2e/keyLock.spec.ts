@@ -1,4 +1,7 @@
-/** The key of a tab's agent under a passphrase: what lies on the disk, what a start asks for, what a lost passphrase costs, and that a crash in the middle costs nothing. */
+/**
+ * Tests protecting a tab's key with a passphrase: what is stored, unlocking at start-up, a crash
+ * during a passphrase change, and a forgotten passphrase.
+ */
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { keyOnDisk } from './support/disk'
@@ -28,11 +31,12 @@ async function unlock(page: Page, passphrase: string): Promise<void> {
   await page.getByRole('button', { name: 'Unlock and join' }).click()
 }
 
-// Three browsers of strangers: a founder makes a block every two seconds, and a passphrase is waited for.
-describe.concurrent('T085: a key under a passphrase', () => {
+// The tests run concurrently in separate browser contexts, because they mostly wait for blocks and
+// key derivation.
+describe.concurrent('a passphrase-protected key', () => {
   const visit = withoutServer()
 
-  it('T085: is not on the disk; a start asks for it and says when it is another; a second tab is an agent of its own', async () => {
+  it('is stored encrypted, unlocks only with the correct passphrase, and is not shared with a second tab', async () => {
     await visit('locked key', async ({ url, context, pages }) => {
       const page = await openPage(context, url)
       pages.push(page)
@@ -56,21 +60,23 @@ describe.concurrent('T085: a key under a passphrase', () => {
       await page.getByRole('alert').getByText('This is not the passphrase').waitFor()
       await unlock(page, OLD)
       const back = await waitForStatus(page, 'the agent again', each => each.agentId === agentId, PATIENCE_MS)
-      // It votes with that key: the chain of two tabs goes on.
+      // New final blocks show that the node can vote with the unlocked key.
       await waitForStatus(page, 'blocks by it', each => each.finalHeight > back.finalHeight + 1, PATIENCE_MS)
-      // Another role is another start: this tab has the passphrase already.
+      // Restarting the node, as a role change does, reuses the passphrase that this tab already
+      // has.
       await page.evaluate(() => window.quorumble!.restart())
       await waitForStatus(page, 'the agent after a restart', each => each.agentId === agentId, PATIENCE_MS)
     })
   })
 
-  it('T085: a tab that crashes while the passphrase changes comes back by the one or the other, as the same agent', async () => {
+  it('unlocks with the old or the new passphrase after a crash during a passphrase change', async () => {
     await visit('crash in a change', async ({ url, context, pages }) => {
       pages.push(await openPage(context, url))
       const { agentId } = await join(pages[0]!)
       let known = OLD
       await putUnder(pages[0]!, known)
-      // Before, around and after the write: the change takes some tenths of a second.
+      // A change takes several hundred milliseconds, so these delays crash before, during and after
+      // the write.
       for (const pause of [50, 700, 1400]) {
         const next = known === OLD ? NEW : OLD
         await pages[0]!.evaluate(([from, to]) => void window.quorumble!.changePassphrase(from, to), [known, next] as const)
@@ -89,7 +95,7 @@ describe.concurrent('T085: a key under a passphrase', () => {
     })
   })
 
-  it('T085: on a phone: protected, asked for, and given up when it is lost, which begins a new agent', async () => {
+  it('can be erased on a phone when the passphrase is forgotten, which starts a new agent', async () => {
     await visit(
       'lost passphrase on a phone',
       async ({ url, context, pages }) => {

@@ -1,4 +1,7 @@
-/** The lab, in a page that nobody serves any longer than it takes to load: time back and forth, hands on messages and nodes, a link that plays the same everywhere. */
+/**
+ * Tests the lab on a static host: moving through time, adding faults to nodes and messages, and
+ * links that reproduce a run exactly.
+ */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -44,14 +47,14 @@ const digest = async (page: Page): Promise<string> => {
   return (await page.getByText('This run in four words').locator('b').textContent())!
 }
 
-/** What the simulator's command line says of the same link. */
+/** Returns the fingerprint that the simulator's command line prints for the same link. */
 async function wordsInNode(query: string): Promise<string> {
   const { stdout } = await promisify(execFile)(process.execPath, ['--import', 'tsx', 'src/sim/cli.ts', '--lab', query])
   return /^four words: (.+)$/m.exec(stdout)![1]!
 }
 
 describe('the lab', () => {
-  it('is wound back and touched by keys alone, and says what an act has changed', () =>
+  it('can be rewound and given faults with only the keyboard, and shows what a fault changed', () =>
     report('the lab by keys', async () => {
       const page = await visit('#/lab')
       const first = (await heading(page).textContent())!
@@ -76,7 +79,7 @@ describe('the lab', () => {
       await page.getByText('It never arrives.', { exact: false }).waitFor()
     }))
 
-  it('tears the room by touch on a phone, and shows all rules beside each other', () =>
+  it('partitions the network by touch on a phone, and compares all families side by side', () =>
     report('the lab on a phone', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=5000', true)
       await page.getByRole('button', { name: 'Tear the room' }).tap()
@@ -90,7 +93,7 @@ describe('the lab', () => {
       expect(await audit(page, 'all rules side by side')).toEqual([])
     }))
 
-  it.each([false, true])('keeps the picture in its place whatever the headline says, on a phone: %s', phone =>
+  it.each([false, true])('does not move the diagram when the headline changes (phone: %s)', phone =>
     report('the picture of the lab stays', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
       const [places, lines] = [new Set<number>(), new Set<number>()]
@@ -104,25 +107,25 @@ describe('the lab', () => {
     })
   )
 
-  it('plays a link as Node does, with what was done in it', () =>
+  it('reproduces a linked run and its faults exactly as the command line does', () =>
     report('a link to a run', async () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'
       const page = await visit(`#/lab?${query}`)
       expect(await page.getByRole('list', { name: 'What you have done' }).getByRole('listitem').count()).toBe(3)
       expect(await digest(page)).toBe(await wordsInNode(query))
-      // With somebody's own rules in it, which come in a part of the page of their own.
+      // This link includes custom rules, whose code the page loads on demand.
       const own = 'r=chaos&n=4&s=2b&t=4100&a=off.3.4400.6000&j=1const-20rank-3dnode-3d-3enode-2emade'
       await showScreen(page, `#/lab?${own}`)
       await page.getByRole('button', { name: 'Rules: Yours' }).waitFor()
       expect(await digest(page)).toBe(await wordsInNode(own))
-      // Another link, pasted over this one.
+      // Open other links without reloading the page.
       await showScreen(page, '#/lab?r=yesterday&s=1')
       await page.getByText('there is no family yesterday. What you see is a run without it.', { exact: false }).waitFor()
       await showScreen(page, '#/lab?r=chaos&s=1&a=off.1.4500')
       await page.getByRole('list', { name: 'What you have done' }).getByText('Fern is out').waitFor()
     }))
 
-  it('plays rules that somebody writes beside the picture, names the line that is wrong, and compares them with the others', () =>
+  it('runs custom rules, reports the line of an error, and compares the rules with the built-in families', () =>
     report('own rules', async () => {
       const page = await visit('#/lab')
       let arrive = (): void => undefined
@@ -135,7 +138,7 @@ describe('the lab', () => {
       await page.getByRole('button', { name: 'Write your own rules' }).click()
       const editor = page.getByRole('textbox', { name: 'Your own rules' })
       await editor.fill('function rank(node) {\n  return node.nobody.made\n}')
-      // The editor takes the place of a plain field, and whoever types there goes on typing.
+      // When the code editor loads and replaces the plain text field, it must keep the focus.
       arrive()
       await page.locator('.cm-editor').waitFor()
       await page.keyboard.press('Control+Enter')
@@ -148,7 +151,7 @@ describe('the lab', () => {
       for (const rules of ['Yours', 'Chaos', 'Midnight', 'Spacetime', 'Vision']) await page.getByRole('slider', { name: `Time: ${rules}` }).waitFor()
     }))
 
-  it('asks before it shows, and the run itself says whether a level is solved', () =>
+  it('asks for a prediction first, and decides from the run whether a level is solved', () =>
     report('levels of the lab', async () => {
       const page = await visit('#/lab/level/6')
       expect(await audit(page, 'a question')).toEqual([])
@@ -157,7 +160,7 @@ describe('the lab', () => {
       await page.getByText('✓ Solved', { exact: false }).waitFor()
       await page.getByText('You said: The three go on. It went otherwise.').waitFor()
       expect(await audit(page, 'a level that is solved')).toEqual([])
-      // A solution is a link: whoever opens it sees the level solved.
+      // Opening a link to a solution shows the level as solved.
       const solution = await visit('#/lab/level/6?r=midnight.lowestHash&n=5&s=7&t=5900&a=split.0-1.5900')
       await solution.getByRole('button', { name: 'Nobody can decide' }).click()
       await solution.getByText('✓ Solved', { exact: false }).waitFor()
@@ -174,7 +177,7 @@ describe('the lab', () => {
       expect(await audit(page, 'the map of the levels')).toEqual([])
     }))
 
-  it('tries the rules of every family where a level asks which are best, on a phone too', () =>
+  it('compares all families in a level that asks for the best rules, on a phone', () =>
     report('a level about rules', async () => {
       const page = await visit('#/lab/level/16', true)
       await page.getByRole('button', { name: 'Everybody makes a block at once' }).tap()
@@ -183,7 +186,7 @@ describe('the lab', () => {
       await page.getByText('✓ Solved', { exact: false }).waitFor()
     }))
 
-  it('lets somebody predict, plays it, and asks once more with other luck', () =>
+  it('checks a lesson’s prediction against a simulation, and then asks a follow-up question', () =>
     report('a lesson', async () => {
       const context = await (
         await sharedBrowser()
@@ -203,7 +206,7 @@ describe('the lab', () => {
       await page.getByText('✓ done').waitFor()
     }))
 
-  it('winds back the room that the tab is in, and goes on from there as a simulation', () =>
+  it('replays the tab’s real room and continues it as a simulation', () =>
     report('the last minutes of a room', async () => {
       const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' })
       contexts.push(context)
@@ -214,7 +217,7 @@ describe('the lab', () => {
       const broken: string[] = []
       page.on('pageerror', ({ message }) => broken.push(message))
       await join(page)
-      // Out of the lab, and back by the way from the chain.
+      // Leave the lab and return through the link on the Chain screen.
       await showScreen(page, '#/chain')
       await page.getByRole('link', { name: 'Wind back the last minutes' }).press('Enter')
       await heading(page)
@@ -230,7 +233,7 @@ describe('the lab', () => {
       await page.getByRole('button', { name: new RegExp(`^${me}, `) }).press('Enter')
       await page.getByRole('heading', { name: `${me}, this tab` }).waitFor()
       await page.getByRole('link', { name: 'Go on from here as a simulation' }).press('Enter')
-      // A room of one is filled up to the least that the lab has.
+      // The lab adds nodes to a one-node room to reach its minimum size.
       await page.getByRole('button', { name: new RegExp(`^${me}, `) }).waitFor()
       await page.getByRole('button', { name: 'Tear the room' }).waitFor()
     }))

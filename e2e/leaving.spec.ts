@@ -1,4 +1,7 @@
-/** Visitors come to a grown room at once, vote, and leave as people do, one after the other, and the server is restarted in between; the room goes on all the time, and so it does for the next one. */
+/**
+ * Tests that a room with a long chain keeps finalising blocks while visitors join together, become
+ * validators and leave one by one, and while the server restarts.
+ */
 import { rm } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -13,17 +16,20 @@ import type { RunningServer } from './support/server'
 import { crowd, intervalHere, waitFor } from './support/wait'
 
 const VISITORS = 4
-/** An hour of blocks, which nobody wants to replay. */
+/** About an hour of blocks, too many for a new node to replay. */
 const GROWN = { blocks: 2001, agents: 1, validators: 1, changes: 0, replaced: 0 }
 const SEAT_MS = 60_000
-/** Five seconds of doubt about who has vanished, and a few blocks. */
+/** Allows five seconds to detect a vanished node, and then a few blocks. */
 const PAUSE_MS = 30_000
-/** From opening the page to final blocks: what a room promises to whoever comes. */
+/** The longest acceptable time from opening the page to seeing new final blocks. */
 const WELCOME_MS = 10_000
-/** Between two final blocks while newcomers fetch the state, register and get their seats. */
+/**
+ * The longest acceptable gap between final blocks while new nodes sync, register and become
+ * validators.
+ */
 const LONGEST_GAP_MS = 5000
 
-describe('people who leave a room', () => {
+describe('visitors who join and leave a room', () => {
   let server: RunningServer
   let context: BrowserContext
   const pages: Page[] = []
@@ -50,13 +56,16 @@ describe('people who leave a room', () => {
     await join(page)
     return page
   }
-  /** As an operator does it: asked to end, and started again on its data. */
+  /** Stops the server gracefully and starts it again with the same data, as an operator would. */
   async function restartServer(args: string[] = []): Promise<void> {
     const { port, dataDir } = server
     await server.kill('SIGTERM')
     server = await startServer({ by: 'npm start', port, dataDir, args })
   }
-  /** @returns ms from opening the page until this tab has final blocks that are younger than that */
+  /**
+   * Joins in a new tab.
+   * @returns the tab, and the time from opening it until it had two new final blocks
+   */
   async function welcome(): Promise<{ page: Page; ms: number }> {
     const { finalHeight } = await room()
     const opened = Date.now()
@@ -65,7 +74,10 @@ describe('people who leave a room', () => {
     expect(reasonCode).not.toBe('no-quorum')
     return { page, ms: Date.now() - opened }
   }
-  /** @returns the longest time without a new final block at the server while `work` was going on, ms */
+  /**
+   * Returns the server's longest gap between final blocks while `work` was pending, in
+   * milliseconds.
+   */
   async function longestGap(work: Promise<unknown>): Promise<number> {
     let [isOver, longest, height, since] = [false, 0, 0, Date.now()]
     const over = () => (isOver = true)
@@ -78,7 +90,7 @@ describe('people who leave a room', () => {
     }
     return longest
   }
-  /** @returns seconds until two more blocks are final */
+  /** Returns the time until two more blocks are final, in seconds. */
   async function goesOn(): Promise<number> {
     const since = Date.now()
     const { finalHeight } = await room()
@@ -86,7 +98,7 @@ describe('people who leave a room', () => {
     return (Date.now() - since) / 1000
   }
 
-  it('four tabs of one browser that come at once follow two thousand blocks within ten seconds, and get their votes; final blocks never pause', () =>
+  it('syncs four simultaneous tabs to a 2,000-block chain within ten seconds and makes them validators, without a pause in finality', () =>
     report('coming', async () => {
       const welcomes = Promise.all(Array.from({ length: VISITORS }, welcome))
       const seated = welcomes.then(() => waitFor('four visitors who vote beside the server', room, ({ quorum }) => quorum.validators === VISITORS + 1, SEAT_MS))
@@ -100,7 +112,7 @@ describe('people who leave a room', () => {
       expect(gap).toBeLessThan(LONGEST_GAP_MS * crowd())
     }))
 
-  it('closed, navigated away or killed, the server restarted in between: each leaves the others a living room, and so does the last one to the next', () =>
+  it('keeps finalising as tabs close, navigate away or crash and the server restarts, and then admits a new visitor', () =>
     report('leaving', async () => {
       const [closed, away, killed, last] = pages as [Page, Page, Page, Page]
       const pauses: number[] = []
@@ -117,7 +129,8 @@ describe('people who leave a room', () => {
 
   it('pauses when every visitor vanishes without a goodbye, and continues after --re-anchor', () =>
     report('vanishing', async () => {
-      // One visitor is left from the previous test. With two more, the server holds a quarter of the weight.
+      // One visitor is left from the previous test. With two more, the server holds a quarter of
+      // the weight.
       const visitors = [pages.at(-1)!, await visitor(), await visitor()]
       await waitFor('four validators', room, ({ quorum }) => quorum.validators === 4 && quorum.present === 4, SEAT_MS)
       await Promise.all(visitors.map(page => crashTab(page)))

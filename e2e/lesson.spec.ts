@@ -1,4 +1,7 @@
-/** A whole lesson in one room: a teacher, a wall, six students of whom two have phones. No step needs the console or a terminal. */
+/**
+ * Tests a whole lesson with a teacher, a projector and six students, two of them on phones. No step
+ * uses the browser console or a terminal.
+ */
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -13,17 +16,17 @@ import type { StaticServer } from './support/staticServer'
 import { patience, waitFor } from './support/wait'
 
 const NAMES = ['Anna', 'Anna', 'Ben', 'Mira', 'Omar', 'Lea']
-/** From here on they have phones, which leave the votes to others. */
+/** Students from this index onwards use phones, which join as light nodes and do not vote. */
 const PHONES = 4
 const OPTIONS = ['The bigger half', 'Both halves', 'Neither half']
-/** Each half is alone by then, and has made blocks of its own. */
+/** Allows for the partition to take effect and for each half to propose blocks. */
 const APART_MS = 30_000
 
 interface Agent {
   status: string
 }
 
-describe('a lesson', () => {
+describe('a classroom lesson', () => {
   let server: RunningServer
   let elsewhere: StaticServer
   let room: Classroom | undefined
@@ -41,7 +44,7 @@ describe('a lesson', () => {
     () => server.output()
   )
 
-  it('is taught from one screen, by keyboard alone: join, predict, split, compare, a liar, wind back, end, next class', () =>
+  it('is taught from one screen by keyboard: join, predict, partition, compare, equivocate, rewind, end and start the next class', () =>
     report('lesson', async () => {
       room = await Classroom.open(server)
       const { students, teacher, wall } = room

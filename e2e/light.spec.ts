@@ -1,6 +1,7 @@
 /**
- * A light tab beside full ones, on a phone: verified head, a balance with its proof, a transfer that becomes final, a proof checked offline, and the step up to a full node that votes with the
- * others. Server and three full tabs make the quorum.
+ * Tests a light node on a phone: verifying the head, proving a balance, sending a transfer,
+ * checking a proof offline, and switching to a full node. The server and three full tabs are the
+ * validators.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -18,7 +19,7 @@ import { waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 500
 const FULL_TABS = 3
 const JOIN_MS = 40_000
-/** Registration and a place in a set, four epochs on. */
+/** Allows for registering and entering the validator set four epochs later. */
 const SEAT_MS = 90_000
 const SOON_MS = 40_000
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
@@ -32,7 +33,7 @@ interface Proving {
 }
 type LightStatus = NodeStatus & { role: string; publicKey: string }
 
-describe('a light tab (T045, T057, T060)', () => {
+describe('a light tab', () => {
   let server: RunningServer
   let desktop: BrowserContext
   let phone: BrowserContext
@@ -64,7 +65,7 @@ describe('a light tab (T045, T057, T060)', () => {
     return page
   }
 
-  /** Asks the phone for a proof and checks it there. */
+  /** Requests a proof in `page`, verifies it there and returns the proved balance. */
   const proved = (page: Page, subject: string) =>
     page.evaluate(async asked => {
       const api = window.quorumble as unknown as Proving
@@ -75,7 +76,7 @@ describe('a light tab (T045, T057, T060)', () => {
       return { balance: String(checked.value.proved.value.balance), code: '' }
     }, subject)
 
-  it('reaches the final head on a phone, keeps no blocks, and shows its balance with a proof', () =>
+  it('reaches the final head on a phone, stores no blocks, and shows its balance with a proof', () =>
     report('light head', async () => {
       await Promise.all(Array.from({ length: FULL_TABS }, () => joined(desktop, 'unseen')))
       await waitFor(
@@ -110,7 +111,7 @@ describe('a light tab (T045, T057, T060)', () => {
       expect((await light.evaluate(() => window.quorumble!.block(1))) as object).toMatchObject({ ok: false, code: 'light' })
     }))
 
-  it('T041–T045: checks a final block without its state, on a witness from a peer, and the archive gives the same', () =>
+  it('verifies a final block from a peer’s witness, with the same result as the server', () =>
     report('block without state', async () => {
       const { finalHeight } = await serverStatus(server.url)
       await light.goto(`${server.url}#/chain/block/${finalHeight - 2}`)
@@ -123,7 +124,7 @@ describe('a light tab (T045, T057, T060)', () => {
       await card.getByText(answer.check.newRoot).waitFor()
       await card.getByRole('link', { name: 'its place on the chain' }).click()
       await light.getByRole('heading', { name: 'This holds' }).waitFor()
-      // The server may still be resting from the last one: then it says when to come again.
+      // The server rate-limits witness requests, so it may answer `busy` at first.
       const unknown = await waitFor(
         'an answer about a block that is not there',
         async () => (await (await fetch(`${server.url}/api/witness/999999999`)).json()) as { code: string },
@@ -133,7 +134,7 @@ describe('a light tab (T045, T057, T060)', () => {
       expect(unknown).toMatchObject({ code: 'unknown-block' })
     }))
 
-  it('T045, T060: begins at the checkpoint of a room link, says so, and refuses a link that is damaged or contradicts what it holds', () =>
+  it('starts from a room link’s checkpoint, and rejects a link that is damaged or conflicts with its chain', () =>
     report('light checkpoint', async () => {
       const [sharer] = pages
       await look(sharer!)
@@ -161,12 +162,12 @@ describe('a light tab (T045, T057, T060)', () => {
       })
       expect(JSON.parse(file)).toMatchObject({ checkpoint: { height: Number(height), hash } })
 
-      // Kept by the tab, and begun at again.
+      // The tab stores the checkpoint and uses it again after a reload.
       await guest.reload()
       await note.getByText(`block #${height} (${hash!.slice(0, 16)}`).waitFor()
       expect((await waitForStatus(guest, 'the head it had', each => each.finalHeight >= own.finalHeight, JOIN_MS)).agentId).toBe(own.agentId)
 
-      // What the tab holds is never given up for a link.
+      // A link must never replace the chain that the tab already has.
       await guest.goto(`${server.url}#/node`)
       await guest.getByRole('button', { name: 'Stop being a node' }).click()
       await guest.goto(link.replace(hash!, `${hash!.slice(0, -2)}${hash!.endsWith('00') ? '11' : '00'}`))
@@ -193,12 +194,13 @@ describe('a light tab (T045, T057, T060)', () => {
       )
       const after = await proved(pages[0]!, `agent/${to}`)
       expect(Number(after.balance) - Number(before.balance)).toBeGreaterThanOrEqual(1500)
-      // It registers and leaves at once; where a block lies between, one epoch still counts on it.
+      // The light node registers and immediately leaves the validator set. If those land in
+      // different blocks, it is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
         await waitForStatus(each, 'a committee of full nodes', ({ quorum }) => quorum.validators === FULL_TABS + 1, SOON_MS)
     }))
 
-  it('a proof is checked and taken apart on a static host, without any server or network', () =>
+  it('produces a proof that can be verified and inspected offline on a static host', () =>
     report('proof offline', async () => {
       const host = await startStaticServer()
       const context = await (await sharedBrowser()).newContext(PHONE)
@@ -207,7 +209,7 @@ describe('a light tab (T045, T057, T060)', () => {
       await page.getByLabel('Paste a proof file').fill(file)
       await page.getByRole('button', { name: 'Check it' }).click()
       await page.getByRole('heading', { name: 'This holds' }).waitFor()
-      // From here on there is nothing to ask.
+      // The remaining steps need no network.
       await context.setOffline(true)
       await page.keyboard.press('.')
       await page.getByText(/^Step 2 of/).waitFor()
@@ -223,7 +225,7 @@ describe('a light tab (T045, T057, T060)', () => {
       await host.stop()
     }))
 
-  it('is promoted at a press, catches up, votes and finalises with the others', () =>
+  it('becomes a full node with one click, catches up and finalises blocks as a validator', () =>
     report('light promoted', async () => {
       const before = await lightStatus()
       await light.goto(`${server.url}#/`)
@@ -233,7 +235,7 @@ describe('a light tab (T045, T057, T060)', () => {
       await waitForStatus(light, 'a seat in the validator set', each => each.validator, SEAT_MS)
       const { finalHeight } = await serverStatus(server.url)
       await waitForAgreement([() => status(light), () => status(pages[0]!), () => serverStatus(server.url)], finalHeight + 4, SOON_MS)
-      // The page goes on watching while its node is exchanged.
+      // The page stays subscribed while its node is replaced, which must not cause errors.
       expect(consoleOf(light).filter(line => line.startsWith('uncaught'))).toEqual([])
     }))
 })

@@ -1,4 +1,8 @@
-/** A light tab and a chain that it has not seen grow: real blocks, real certificates, an archive node that serves them. `npm run bench -- --only tab` does the same over 10,000 blocks and measures time. */
+/**
+ * Tests a new light tab against a long, pre-generated chain with real blocks and certificates,
+ * served by an archive node. `npm run bench -- --only tab` times the same scenario with 10,000
+ * blocks.
+ */
 import { rm } from 'node:fs/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { LightTab } from './support/lightTab'
@@ -14,10 +18,10 @@ import { startWireMeter } from './support/wireMeter'
 import type { WireMeter } from './support/wireMeter'
 
 const CHAIN = { blocks: 301, agents: 120, validators: 30, changes: 4, replaced: 8 }
-/** The state keeps the records of the newest 256 blocks itself. */
+/** A height older than the newest 256 blocks, whose records the state stores directly. */
 const OLD_BLOCK = 5
 const CAP_BYTES = 64 * 1024
-/** Signatures of a quorum of thirty. */
+/** The number of signatures in a quorum of 30 validators. */
 const QUORUM = 21
 
 describe('a long chain', () => {
@@ -25,7 +29,7 @@ describe('a long chain', () => {
   let server: RunningServer
   let meter: WireMeter
   let tab: LightTab
-  /** What the new tab's first visit came to. */
+  /** Measurements from the tab's first visit. */
   let first: LightFigures
   beforeAll(async () => {
     chain = await longChain(CHAIN)
@@ -45,7 +49,7 @@ describe('a long chain', () => {
     () => server.output()
   )
 
-  it('T031: the signatures of a certificate are verified by the second thread of the tab, and the node says so', () =>
+  it('has its certificate signatures verified by the tab’s helper thread, as the Node screen reports', () =>
     report('compute worker', async () => {
       const { here, elsewhere } = first
       if ((await tab.page.evaluate(() => navigator.hardwareConcurrency)) < 2) return expect(elsewhere).toBe(0)
@@ -55,7 +59,7 @@ describe('a long chain', () => {
       await tab.page.getByText(/by the node, \d+ by its second thread; \d+ more known already/).waitFor()
     }))
 
-  it('T045, T060: a new light tab verifies the final head past four changes of the set and reads at most 64 KiB; so it does when it comes back', () =>
+  it('is verified by a light tab across four validator set changes in at most 64 KiB, on a first and a repeat visit', () =>
     report('light over a long chain', async () => {
       expect(await serverStatus(server.url)).toMatchObject({ finalHeight: chain.height, finalHash: chain.hash })
       expect(first.hash).toBe(chain.hash)
@@ -67,7 +71,7 @@ describe('a long chain', () => {
       expect(again.wireBytes).toBeLessThanOrEqual(CAP_BYTES)
     }))
 
-  it('T040, T045: a block older than the state’s own records is proved by its era, from the archive, and the file holds by itself', () =>
+  it('proves an old block through its era’s root, in a self-contained proof file', () =>
     report('proof of an old block', async () => {
       const { page } = tab
       await page.goto(`${meter.url}#/proof`)

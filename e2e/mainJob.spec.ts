@@ -1,4 +1,7 @@
-/** The main job from end to end, with default settings: the browser specs that `npm test` runs. */
+/**
+ * Tests the product's main features end to end, with default settings. These are the browser specs
+ * that `npm test` runs.
+ */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
@@ -11,7 +14,7 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
-/** The longest wait for anything that takes a few blocks. */
+/** The timeout for anything that takes a few blocks. */
 const BLOCKS_MS = 60_000
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name })
@@ -41,7 +44,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
     await lookAway(tab)
   }
 
-  /** Waits for two more final blocks and checks that every node has the same one. */
+  /** Waits for two more final blocks and checks that every node has the same final hash. */
   async function expectProgress(): Promise<void> {
     const target = (await serverStatus(server.url)).height + 2
     const reached = (each: { finalHeight: number }) => each.finalHeight >= target
@@ -52,7 +55,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
     }
   }
 
-  it('join: each tab becomes a node with one click', () =>
+  it('makes each tab a node with one click', () =>
     report('main job join', async () => {
       for (let count = 0; count < 3; count++) {
         const context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
@@ -70,13 +73,13 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       expect(new Set(nodes.map(node => node.agentId)).size).toBe(3)
     }))
 
-  it('vote: all four become validators and finalise the same blocks', () =>
+  it('makes all four nodes validators that finalise the same blocks', () =>
     report('main job vote', async () => {
       for (const tab of tabs) await waitForStatus(tab, 'a set of four validators', each => each.validator && each.quorum.validators === 4, BLOCKS_MS)
       await expectProgress()
     }))
 
-  it('reload: a tab keeps its identity and its chain, and votes again', () =>
+  it('keeps a tab’s identity and chain across a reload, and lets it vote again', () =>
     report('main job reload', async () => {
       const tab = tabs[0]!
       const before = await status(tab)
@@ -87,7 +90,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       await expectProgress()
     }))
 
-  it('meme: one tab publishes it and another shows it', () =>
+  it('shows a meme published in one tab in another tab', () =>
     report('main job meme', async () => {
       const [author, viewer] = tabs as [Page, Page]
       await using(author, async () => {
@@ -104,7 +107,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       })
     }))
 
-  it('alliance: one tab proposes it, another accepts, and the third sees it', () =>
+  it('shows a third tab an alliance that one tab proposed and another accepted', () =>
     report('main job alliance', async () => {
       const [proposer, partner, observer] = tabs as [Page, Page, Page]
       const { name } = await status(partner)
@@ -117,7 +120,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       })
     }))
 
-  it('agent: an example script runs in the sandbox and makes decisions', () =>
+  it('runs an example agent script in the sandbox, where it makes decisions', () =>
     report('main job agent', async () => {
       const tab = tabs[2]!
       const script = () =>
@@ -144,7 +147,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       await expectProgress()
     }))
 
-  it('no tab has thrown an uncaught error', () => {
+  it('throws no uncaught error in any tab', () => {
     expect(tabs.flatMap(consoleOf).filter(line => line.startsWith('uncaught'))).toEqual([])
   })
 })
@@ -166,7 +169,7 @@ describe('a class', { tags: 'quick' }, () => {
     () => server.output()
   )
 
-  it('students join by address and by QR code, and the wall counts their answers to the teacher', () =>
+  it('lets students join by address and by QR code, and counts their answers on the projector view', () =>
     report('main job class', async () => {
       room = await Classroom.open(server)
       await room.enter('Anna')
@@ -181,7 +184,7 @@ describe('a class', { tags: 'quick' }, () => {
 describe('the lab', { tags: 'quick' }, () => {
   const visit = withoutServer()
 
-  it('runs from a static host, and a partition stops both halves from deciding', () =>
+  it('runs from a static host, and shows that neither side of a partition has a quorum', () =>
     visit(
       'main job lab',
       async ({ url, context, pages }) => {

@@ -1,6 +1,6 @@
 /**
- * Memes and alliances between three real tabs and a server: made in a few taps, seen by the others, remixed, applauded; offered, signed, broken. And what hostile people put into every field: nothing
- * of it may run, and nothing may be fetched (TESTING "hostile memes", F-37).
+ * Tests memes and alliances with three real tabs and a server. Also checks that hostile input in
+ * any meme field can neither run code nor trigger a request.
  */
 import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -19,12 +19,18 @@ import { waitFor } from './support/wait'
 const BLOCK_INTERVAL_MS = 1000
 const JOIN_MS = 40_000
 const SOON_MS = 30_000
-/** Memes whose way to the other tabs is timed. */
+/** The number of memes whose delivery to the other tabs is timed. */
 const TIMED = 12
-/** Three make all that is said here; `QUORUMBLE_MEME_TABS=9` times the way to eight others (docs/FIGURES.md). */
+/**
+ * Three tabs are enough for these tests. `QUORUMBLE_MEME_TABS=9` times delivery to eight other tabs
+ * (see docs/FIGURES.md).
+ */
 const TABS = Number(process.env['QUORUMBLE_MEME_TABS'] ?? 3)
 
-/** Every one of them runs, fetches or breaks out somewhere, if it is ever taken for markup, an address or code. */
+/**
+ * Injection payloads that would run code, fetch a URL or break the layout if the page treated them
+ * as markup, a URL or code.
+ */
 const PAYLOADS = [
   '<script>window.pwned=1</script>',
   '"><script>window.pwned=1</script>',
@@ -92,7 +98,8 @@ beforeAll(async () => {
   server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
   const opened = (context = await newContext())
   pages = await Promise.all(Array.from({ length: TABS }, () => joined(opened)))
-  // From four members on all of them vote; until then their registrations only have to be final.
+  // All members vote only once the room has four. In a smaller room it is enough that their
+  // registrations are final.
   await Promise.all(
     pages.map(page => waitForStatus(page, 'a registered node', each => each.reasonCode === 'eligible' || each.reasonCode === 'no-quorum', JOIN_MS))
   )
@@ -134,7 +141,10 @@ const progress = (page: Page, what: RegExp) =>
     SOON_MS
   )
 
-/** In Node's own types, for the specification knows nothing of the code. */
+/**
+ * Submits a transaction request through the console API. The types are declared inline because the
+ * specs do not import product code.
+ */
 const submit = (page: Page, intent: unknown) =>
   page.evaluate(
     wanted => (globalThis as unknown as { quorumble: { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> } }).quorumble.submit(wanted),
@@ -142,13 +152,13 @@ const submit = (page: Page, intent: unknown) =>
   )
 
 describe('memes', () => {
-  it('are made and final in a block with three taps from the first screen, and are seen in the other tabs (P002, P097)', () =>
+  it('finalises a meme made with three taps from the first screen, and shows it in the other tabs', () =>
     report('meme in three taps', async () => {
       const [maker, ...others] = pages as [Page, Page, Page]
       for (const page of others) await showScreen(page, '#/memes/gallery')
       await maker.getByRole('link', { name: 'Make', exact: true }).click()
       await maker.getByRole('button', { name: /^Finish line/ }).click()
-      // While status follows status, the node is asked all the same.
+      // The node must calculate the meme's size even while status updates keep arriving.
       await maker.getByTestId('recipe-size').filter({ hasText: /\d/ }).waitFor()
       await maker.getByRole('button', { name: 'Publish' }).click()
       await progress(maker, /Final in block/)
@@ -162,7 +172,7 @@ describe('memes', () => {
       await maker.getByRole('link', { name: /publishes a meme \(template\)/ }).waitFor()
     }))
 
-  it('wait for the own next block when attached (P002)', () =>
+  it('publishes an attached meme in its author’s next block', () =>
     report('attached meme', async () => {
       const [maker] = pages as [Page, Page, Page]
       await showScreen(maker, '#/memes')
@@ -173,11 +183,11 @@ describe('memes', () => {
       const { name } = await status(maker)
       await maker.getByRole('link', { name: /^block #/ }).click()
       await maker.getByText(/publishes a meme/).waitFor()
-      // It is in a block of its own maker, unless that block lost its place to another one.
+      // The meme is in a block proposed by its author, unless that block lost to another.
       expect(await maker.locator('main').innerText()).toContain(name)
     }))
 
-  it('are applauded and remixed; both show at the original (T031–T034)', () =>
+  it('shows reactions and remixes on the original meme', () =>
     report('remix', async () => {
       const [maker, viewer] = pages as [Page, Page, Page]
       await showScreen(viewer, '#/memes/gallery')
@@ -196,7 +206,7 @@ describe('memes', () => {
       await maker.getByRole('button', { name: 'Love: 1' }).waitFor()
     }))
 
-  it('can be made by keyboard alone: the list of layers does what a hand does on the canvas', () =>
+  it('lets a keyboard user move, resize, reorder and delete a layer from the layer list', () =>
     report('layers by keyboard', async () => {
       const [page] = pages as [Page, Page, Page]
       await showScreen(page, '#/memes')
@@ -232,7 +242,7 @@ describe('memes', () => {
       await layer.waitFor()
     }))
 
-  it('reach every tab: how long from "publish" to "seen" (figure)', () =>
+  it('delivers every meme to every tab, and logs the latency', () =>
     report('publish to seen', async () => {
       const [maker, ...others] = pages as [Page, Page, Page]
       for (const page of others) {
@@ -261,7 +271,7 @@ describe('memes', () => {
       expect(seen).toHaveLength(timed.length * others.length)
     }))
 
-  it('can be drawn while the node makes blocks (figure: longest task of the page)', () =>
+  it('lets the user draw while the node processes blocks, and logs the longest main-thread task', () =>
     report('drawing', async () => {
       const [page] = pages as [Page, Page, Page]
       await showScreen(page, '#/memes')
@@ -289,7 +299,7 @@ describe('memes', () => {
 })
 
 describe('alliances', () => {
-  it('are proposed in one tab, accepted in another and seen in the third with the proof, three taps each; breaking one says what it costs (P065–P072, P122)', () =>
+  it('shows an accepted alliance and its proof in a third tab, and states the penalty before a member breaks it', () =>
     report('alliance', async () => {
       const [proposer, target, watcher] = pages as [Page, Page, Page]
       const { name } = await status(target)
@@ -322,7 +332,7 @@ describe('alliances', () => {
       await watcher.locator('[data-alliance][data-status="broken"]').waitFor()
     }))
 
-  it('an offer can be declined, and costs nobody anything (P072)', () =>
+  it('marks a declined offer as lapsed', () =>
     report('decline', async () => {
       const [proposer, , target] = pages as [Page, Page, Page]
       const { name } = await status(target)
@@ -333,12 +343,15 @@ describe('alliances', () => {
     }))
 })
 
-/** A PNG whose header and data agree: 20,000² white pixels in some kilobytes. */
+/**
+ * Builds a decompression bomb: a square white PNG of `side` pixels per side, whose file size is
+ * tiny in comparison.
+ */
 function bomb(side: number): Buffer {
   const chunk = (type: string, data: Buffer) => {
     const length = Buffer.alloc(4)
     length.writeUInt32BE(data.length)
-    // No decoder gets far enough to check the sum.
+    // The CRC is left as zeros, because no decoder gets far enough to check it.
     return Buffer.concat([length, Buffer.from(type, 'latin1'), data, Buffer.alloc(4)])
   }
   const header = Buffer.alloc(13)
@@ -353,7 +366,7 @@ function bomb(side: number): Buffer {
   ])
 }
 
-describe('hostile memes (F-37)', () => {
+describe('hostile memes', () => {
   const untouched = async (page: Page) => {
     const watched = await page.evaluate(() => {
       const { pwned, violations } = globalThis as unknown as Watched
@@ -363,7 +376,10 @@ describe('hostile memes (F-37)', () => {
     expect(foreign).toEqual([])
   }
 
-  /** Each payload in turn, with the page drawing in between; by Playwright's own `fill` it takes a minute. */
+  /**
+   * Enters each payload in turn and lets the page render in between. Playwright's `fill` would take
+   * a minute for this.
+   */
   const typed = (field: Locator, most: number) =>
     field.evaluate(
       async (node: HTMLInputElement | HTMLTextAreaElement, texts) => {
@@ -376,12 +392,12 @@ describe('hostile memes (F-37)', () => {
       PAYLOADS.map(payload => payload.slice(0, most))
     )
 
-  it('payloads in every text field run nothing and fetch nothing, neither where they are typed nor where they are seen', () =>
+  it('runs no code and fetches nothing for payloads in any text field, in the author’s tab or a viewer’s', () =>
     report('payloads', async () => {
       const [maker, viewer] = pages as [Page, Page, Page]
-      // A page behind others draws once a second.
+      // A background tab renders only once a second.
       await maker.bringToFront()
-      // The tools as they are at first, whatever was in hand before.
+      // Leave and reopen the studio to reset the tool that earlier tests selected.
       await showScreen(maker, '#/')
       await showScreen(maker, '#/memes')
       await maker.getByRole('button', { name: 'Start over' }).click()
@@ -403,7 +419,7 @@ describe('hostile memes (F-37)', () => {
         const draft = { content, caption: payload.slice(0, 280), tags: [payload.slice(0, 24)], references: [], targets: [] }
         const sent = await submit(maker, { kind: 'meme', draft, attach: false })
         if (sent.ok) published++
-        // The mempool takes 64 of one sender.
+        // The mempool holds at most 64 transactions per sender.
         if (i % 20 === 19) await drained(maker)
       }
       await drained(maker)
@@ -416,7 +432,7 @@ describe('hostile memes (F-37)', () => {
         text => Number(/\d+/.exec(text)?.[0]) >= published,
         SOON_MS
       )
-      // Down through the whole gallery, so that each is painted.
+      // Scroll through the whole gallery so that every meme is painted.
       for (let i = 0; i < 40; i++) {
         await viewer.mouse.wheel(0, 900)
         await viewer.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
@@ -439,7 +455,7 @@ describe('hostile memes (F-37)', () => {
     ['huge.png', 'image/png', bomb(20_000), /was not opened/],
     ['cut.png', 'image/png', bomb(64).subarray(0, 50), /cannot read this picture/],
     ['fat.png', 'image/png', Buffer.concat([bomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
-  ] as const)('the picture %s is refused by its header', (name, mimeType, buffer, message) =>
+  ] as const)('rejects the hostile picture %s with an explanation', (name, mimeType, buffer, message) =>
     report(`hostile ${name}`, async () => {
       const [page] = pages as [Page, Page, Page]
       const path = join(await mkdtemp(join(tmpdir(), 'quorumble-picture-')), name)

@@ -1,6 +1,7 @@
 /**
- * The network alone, in real tabs: libp2p in a worker, peer connections in the page, a relay in a process of its own. Uses the small page of
- * src/platform/contract/harness instead of the app, so that a failure here is a failure of the network.
+ * Tests the network layer alone in real tabs, with libp2p in a worker, peer connections in the page
+ * and a relay in a separate process. The tests use the small page in src/platform/contract/harness
+ * instead of the app, so any failure here is a network failure.
  */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -20,13 +21,22 @@ import { crowd, waitFor } from './support/wait'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const HARNESS = 'src/platform/contract/harness'
 
-/** Four tabs that start at once on two cores are linked in about a second; a failed dial would show as ten more. */
+/**
+ * Four tabs that start together on two cores connect in about a second. A failed dial would add ten
+ * seconds and exceed this timeout.
+ */
 const LINKED_MS = 10_000
-/** A relay that is there names a tab that left at once, and a dead link has two seconds to answer. */
+/**
+ * A running relay reports a departed tab immediately, and the dead link then has two seconds to
+ * respond.
+ */
 const LEFT_MS = 6_000
 const DELIVERED_MS = 10_000
 const BLOCK_MS = 1_000
-/** How long the worker may be without a message while its page is blocked: far below the block, far above a busy machine. */
+/**
+ * The longest allowed gap between messages in the worker while its page is blocked. It is well
+ * below `BLOCK_MS` and well above the delays of a busy machine.
+ */
 const WORKER_GAP_MS = 400
 
 type Transport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
@@ -49,7 +59,7 @@ interface RoomOptions {
   transports?: Partial<{ webrtc: boolean; relay: boolean; tab: boolean }>
   forwardOnly?: boolean
   host?: string
-  /** Another browser than the one that all specifications share. */
+  /** A browser to use instead of the one that all specs share. */
   browser?: Browser
 }
 
@@ -80,7 +90,10 @@ describe('the network in real tabs', () => {
     await rm(dist, { recursive: true, force: true })
   })
 
-  /** A tab that runs a network, in a browser context of its own or in that of another tab. */
+  /**
+   * Opens a tab that runs the network layer, in a new browser context or in the context of
+   * `neighbour`.
+   */
   async function openTab(options: RoomOptions, relays: string[], seed = [...randomBytes(32)], neighbour?: Page): Promise<Page> {
     const page = await (neighbour?.context() ?? (await (options.browser ?? (await sharedBrowser())).newContext())).newPage()
     const hash = {
@@ -121,7 +134,7 @@ describe('the network in real tabs', () => {
     )
   const waitForLinks = (transport: Transport) => waitFor(`${transport} between all pairs`, states, everyPairHas(transport), LINKED_MS)
 
-  /** Ten messages by each tab reach each other tab. */
+  /** Publishes ten messages from each tab and checks that every other tab receives them. */
   async function expectGossip(tag: string): Promise<void> {
     const sent = pages.map((_page, index) => Array.from({ length: 10 }, (_, count) => `${tag} ${index}.${count}`))
     for (const [index, page] of pages.entries()) for (const text of sent[index]!) await call(page, { op: 'publish', text })
@@ -130,7 +143,11 @@ describe('the network in real tabs', () => {
     await waitFor(`all of "${tag}" with all tabs`, states, complete, DELIVERED_MS)
   }
 
-  /** The first and the last tab say it again and again: two that have just linked may not know yet what the other wants to hear, and the way round by others may be cut. */
+  /**
+   * Publishes repeatedly from the first and the last tab until `isReceived` holds. One attempt is
+   * not enough, because newly connected peers may not have exchanged subscriptions yet, and
+   * indirect routes may be partitioned.
+   */
   const sayUntilHeard = (what: string, first: string, last: string, isHeard: (all: State[]) => boolean) =>
     waitFor(
       what,
@@ -158,15 +175,16 @@ describe('the network in real tabs', () => {
 
   const worstGap = (moments: number[]) => moments.slice(1).reduce((worst, moment, index) => Math.max(worst, moment - moments[index]!), 0)
 
-  // In this order: each leaves the room as the next one needs it.
-  describe('one room of four', () => {
+  // These tests must run in order, because each leaves the room in the state that the next one
+  // needs.
+  describe('a room of four tabs', () => {
     let relays: string[]
     beforeAll(async () => {
       relays = await openRoom({ tabs: 4 })
     })
     afterAll(closeRoom)
 
-    it('links every pair by WebRTC, with channels transferred into the worker, one peer connection per link', async () => {
+    it('connects every pair by WebRTC, with one peer connection per link and data channels transferred to the worker', async () => {
       await waitForLinks('webrtc')
       const all = await waitFor(
         'relayed links to be closed',
@@ -180,11 +198,11 @@ describe('the network in real tabs', () => {
       await expectRequests()
     })
 
-    it('drops what passes between cut tabs, though only two of four cut, and heals', async () => {
+    it('drops traffic across a partition that only one side enforces, and recovers when it heals', async () => {
       const all = await states()
       const ids = all.map(({ peerId }) => peerId)
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId
-      // The relay is a peer that forwards; whoever wants a partition cuts it off as well.
+      // The relay also forwards gossip, so a partition must cut it off too.
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [ids[2], ids[3], relayId] })
       await sayUntilHeard('each side to hear itself', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
       expect(await call(pages[0]!, { op: 'request', peer: ids[2], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
@@ -202,8 +220,8 @@ describe('the network in real tabs', () => {
       await expectRequests()
     })
 
-    it('notices a tab that is gone, and takes it back as who it was', async () => {
-      // One that left before has made room for a seed that is known here.
+    it('notices that a tab has closed, and reconnects to it under the same peer ID', async () => {
+      // Replace one tab with a tab whose secret key this test knows.
       await pages.pop()!.context().close()
       const seed = [...randomBytes(32)]
       const lost = await openTab({ tabs: 1 }, relays, seed)
@@ -216,14 +234,15 @@ describe('the network in real tabs', () => {
       await expectGossip('returned')
     })
 
-    it('goes on without the relay, and the worker hears its peers while the page is blocked', async () => {
+    it('keeps working without the relay, and receives messages in the worker while the page is blocked', async () => {
       await killRelay()
       await expectGossip('orphaned')
       await expectRequests()
       const [speaker, listener] = pages as [Page, Page]
       await call(listener, { op: 'clearArrivals' })
       await listener.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals.splice(0))
-      // Two pages are told at once: one to block, one to speak every few milliseconds for longer than that.
+      // One page blocks its main thread while the other publishes every few milliseconds for twice
+      // as long.
       const blocked = listener.evaluate(ms => void setTimeout(() => (globalThis as unknown as { harness: Harness }).harness.block(ms), 200), BLOCK_MS)
       const spoken = speaker.evaluate(async ms => {
         const { harness } = globalThis as unknown as { harness: Harness }
@@ -244,7 +263,7 @@ describe('the network in real tabs', () => {
     })
   })
 
-  describe('rooms with less', () => {
+  describe('restricted environments', () => {
     afterEach(closeRoom)
 
     const rooms: Record<string, () => Promise<void>> = {
@@ -287,7 +306,7 @@ describe('the network in real tabs', () => {
     }
     it.each(Object.keys(rooms))('%s', name => rooms[name]!())
 
-    it('needs no server among the tabs of one browser', async () => {
+    it('connects the tabs of one browser without a server', async () => {
       const options: RoomOptions = { tabs: 3, transports: { webrtc: false, relay: false, tab: true } }
       const first = await openTab(options, [])
       for (let index = 1; index < options.tabs; index++) await openTab(options, [], undefined, first)

@@ -1,6 +1,7 @@
 /**
- * Eight things that somebody who has never been here wants to do, in one room: the newcomer, a friend on another computer, and a phone. Everything is found by what stands on the screen: names, words
- * and what can be pressed, without an address, a console or help.
+ * Tests eight tasks of a first-time user, in a room with a friend on another computer and a phone.
+ * The tests find everything by its visible text or accessible name, without using URLs, the console
+ * or the help.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -22,7 +23,7 @@ describe('a newcomer', () => {
   const pages: Page[] = []
   let page: Page
   let friend: Page
-  /** As the others call them. */
+  /** The display names of the newcomer and the friend. */
   let own = ''
   let other = ''
 
@@ -49,7 +50,7 @@ describe('a newcomer', () => {
     () => server.output()
   )
 
-  it('takes part', () =>
+  it('joins the room', () =>
     report('take part', async () => {
       await page.getByRole('button', { name: 'Take part' }).click()
       await page.getByRole('heading', { level: 1, name: /^You|^Your|block/ }).waitFor()
@@ -68,11 +69,11 @@ describe('a newcomer', () => {
       await answer.getByRole('button', { name: 'Close' }).click()
     }))
 
-  it('invites a phone, which takes part with one tap', () =>
+  it('invites a phone, which joins with one tap', () =>
     report('invite a phone', async () => {
       await page.getByRole('button', { name: 'Invite somebody' }).click()
       const invitation = page.getByRole('dialog', { name: 'Invite' })
-      // What the code beside it holds, too.
+      // The QR code in the dialog encodes the same link.
       const link = await invitation.getByText(/^http/).innerText()
       await invitation.getByRole('button', { name: 'Close' }).click()
       const phone = await openPage(await browserOf(PHONE), link)
@@ -84,7 +85,7 @@ describe('a newcomer', () => {
       await seat(page, name).waitFor()
     }))
 
-  it('makes a meme, and sees it on a block', () =>
+  it('makes a meme and sees it on a block', () =>
     report('make a meme', async () => {
       await page.getByRole('link', { name: 'Make a meme' }).click()
       await page.getByRole('button', { name: /^Finish line/ }).click()
@@ -97,7 +98,7 @@ describe('a newcomer', () => {
         .waitFor()
     }))
 
-  it('allies with somebody at the table, who answers', () =>
+  it('proposes an alliance to another node, which accepts', () =>
     report('ally', async () => {
       await seat(page, other).click()
       const card = page.getByRole('dialog', { name: other })
@@ -109,7 +110,7 @@ describe('a newcomer', () => {
       await lookAway(friend)
     }))
 
-  it('sends somebody an amount', () =>
+  it('sends units to another node', () =>
     report('send', async () => {
       const card = page.getByRole('dialog', { name: other })
       await card.getByRole('textbox', { name: 'Amount' }).fill('2.5')
@@ -120,7 +121,7 @@ describe('a newcomer', () => {
       await card.getByRole('button', { name: 'Close' }).click()
     }))
 
-  it('finds the first block of one’s own', () =>
+  it('finds the first block that their node proposed', () =>
     report('own first block', async () => {
       await page.getByRole('link', { name: 'Look back' }).click()
       await page.getByRole('button', { name: 'My blocks' }).click()
@@ -132,7 +133,7 @@ describe('a newcomer', () => {
       expect(await page.locator('main').innerText()).toMatch(new RegExp(`made by\\s+${own}\\s+you`))
     }))
 
-  it('comes back later as the same one, without pressing anything', () =>
+  it('returns later as the same agent without pressing anything', () =>
     report('come back', async () => {
       const context = page.context()
       await page.close()

@@ -1,6 +1,7 @@
 /**
- * First light: the built app, the real server, real tabs. Four of them reach one chain over WebRTC, and go on when the relay dies, when a tab dies and
- * when the network splits; the killed tab comes back as who it was.
+ * Tests the built app against the real server. Four tabs agree on one chain over WebRTC, and keep
+ * making progress when the relay dies, a tab crashes or the network is partitioned. The crashed tab
+ * returns with the same identity.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -15,13 +16,15 @@ import type { RunningServer } from './support/server'
 import { MIB, plots, plotsWhen } from './support/plots'
 import { waitFor } from './support/wait'
 
-/** Fast blocks, so that votes change hands soon. */
+/** A short interval, so that the validator set changes quickly. */
 const BLOCK_INTERVAL_MS = 500
 const JOIN_MS = 30_000
-/** Some epochs and the heartbeat's lifetime, twice over for a busy machine. */
+/** Covers a few epochs plus the lifetime of a heartbeat, doubled for a busy machine. */
 const SET_CHANGE_MS = 120_000
 const BACK_AT_TIP_MS = 5_000
-/** How long a split is watched: several rounds and the start of tentative chains. */
+/**
+ * The timeout during a partition, which covers several rounds and the start of tentative chains.
+ */
 const TENTATIVE_MS = 60_000
 
 const readers = (pages: readonly Page[]): (() => Promise<NodeStatus>)[] => pages.map(page => () => status(page))
@@ -48,7 +51,7 @@ async function everybodyVotes(pages: readonly Page[], validators: number): Promi
   )
 }
 
-/** The Node screen names it among what this browser lacks. */
+/** Checks that the Node screen lists `what` among the missing browser features. */
 async function expectMissing(page: Page, what: string): Promise<void> {
   await showScreen(page, '#/node')
   await look(page)
@@ -56,7 +59,7 @@ async function expectMissing(page: Page, what: string): Promise<void> {
   await lookAway(page)
 }
 
-// Two of the tabs stand on an insecure origin, as all do that open a teacher's address.
+// Two of the tabs use an insecure origin, like students who open a teacher's LAN address.
 describe('four tabs and a server', () => {
   let server: RunningServer
   let contexts: BrowserContext[] = []
@@ -68,7 +71,8 @@ describe('four tabs and a server', () => {
     contexts = await Promise.all(Array.from({ length: 4 }, () => browser.newContext()))
     const insecure = `http://${INSECURE_HOST}:${server.port}`
     pages = await Promise.all(contexts.map((context, i) => joinTab(context, i < 2 ? insecure : server.url, 'unseen')))
-    // The tab that will have a wish when the server is gone: what that needs is fetched for somebody who looks.
+    // This tab submits a transaction after the server is gone. It must be visible now, because only
+    // visible tabs prefetch the code for that.
     await look(pages[2]!)
   })
 
@@ -82,31 +86,32 @@ describe('four tabs and a server', () => {
     () => server.output()
   )
 
-  it('reach one chain with the server: ten final blocks, equal hash and state root', () =>
+  it('agree on ten final blocks, with the same hash and state root', () =>
     report('one chain', async () => {
       const all = await waitForAgreement([...readers(pages), () => serverStatus(server.url)], 10, SET_CHANGE_MS)
       expect(new Set(all.map(each => each.networkId)).size).toBe(1)
       expect(new Set(all.map(each => each.agentId)).size).toBe(5)
     }))
 
-  it('have a WebRTC link for every pair', () => report('direct links', () => everybodyDirect(pages)))
+  it('connect every pair of tabs by WebRTC', () => report('direct links', () => everybodyDirect(pages)))
 
-  it('work on an insecure origin as on a secure one, and say there what is missing', () =>
+  it('work on an insecure origin, where the Node screen lists the missing features', () =>
     report('insecure origin', async () => {
       expect(await Promise.all(pages.map(page => page.evaluate(() => window.isSecureContext)))).toEqual([false, false, true, true])
       await expectMissing(pages[0]!, 'Secure origin')
-      // Without private files plots are kept in a database.
+      // Without the origin private file system, plots are stored in a database.
       await plots(pages[0]!, { kind: 'make', bytes: MIB })
       await plotsWhen(pages[0]!, 'that are whole', ({ state }) => state === 'whole')
     }))
 
-  it('vote, all of them (R9)', () => report('votes', () => everybodyVotes(pages, 5)))
+  it('all become validators (R9)', () => report('votes', () => everybodyVotes(pages, 5)))
 
-  it('P118: go on without the relay, then without one tab, which returns as itself to the tip', () =>
+  it('continue without the relay and then without a tab, which returns as the same agent and catches up', () =>
     report('relay and tab killed', async () => {
       await server.kill()
       await agreeAt(pages, 5)
-      // What a person's first wish needs was fetched while the server was there; this tab has had none so far.
+      // This is the tab's first transaction. The code that builds it was prefetched while the
+      // server was running.
       const wish = await pages[2]!.evaluate(() =>
         (window.quorumble as unknown as { submit(intent: unknown): Promise<{ ok: boolean; message?: string }> }).submit({
           kind: 'poll',
@@ -116,13 +121,15 @@ describe('four tabs and a server', () => {
       )
       expect(wish).toMatchObject({ ok: true })
       await lookAway(pages[2]!)
-      // Without a heartbeat the server loses its seat; then three of four are a quorum.
+      // The server stops sending heartbeats and leaves the validator set. Three of the four tabs
+      // are then a quorum.
       await everybodyVotes(pages, 4)
       const lost = await status(pages[3]!)
       await crashTab(pages[3]!)
       const rest = pages.slice(0, 3)
       await agreeAt(rest, 3)
-      // The relay is back, so that the page can be loaded and links be made again; its chain is the one that went on without it.
+      // Restart the server so that the page can load and the tab can reconnect. The server adopts
+      // the chain that the tabs built without it.
       server = await startServer({ port: server.port, dataDir: server.dataDir })
       const opened = Date.now()
       const back = await joinTab(contexts[3]!, server.url, 'unseen')
@@ -138,7 +145,7 @@ describe('four tabs and a server', () => {
       await agreeAt(pages, 2)
     }))
 
-  it('P118: when split in halves, the one with the authority goes on, the other builds tentative blocks, and after healing nothing final has moved', () =>
+  it('finalise blocks only on the authority’s side of a partition, build tentative blocks on the other, and keep all final blocks after it heals', () =>
     report('split', async () => {
       await everybodyDirect(pages)
       await waitFor(
@@ -172,7 +179,8 @@ describe('four tabs and a server', () => {
       await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.cut([]))))
       await agreeAt(pages, 5)
       for (const page of pages) for (const [i, each] of split.entries()) expect(await hashAt(page, each.finalHeight)).toBe(held[i])
-      // What became of everybody's blocks was followed all the while, and the server's figures went on.
+      // The tabs tracked the outcomes of their proposals throughout, and the server kept updating
+      // its metrics.
       const claims = await Promise.all(pages.map(page => page.evaluate(() => window.quorumble!.mining())))
       const outcomes = claims.flatMap(each => each!.recent_claims.map(([, { status: outcome }]) => outcome))
       expect(outcomes).toContain('accepted')
@@ -181,7 +189,7 @@ describe('four tabs and a server', () => {
       expect(Number(/^quorumble_final_height (\d+)$/m.exec(figures)?.[1])).toBeGreaterThan(split[0]!.finalHeight)
     }))
 
-  it('a further tab of one browser becomes another agent', () =>
+  it('treat a second tab of the same browser as a new agent', () =>
     report('second tab', async () => {
       const second = await joinTab(contexts[2]!, server.url, 'unseen')
       const [a, b] = [await status(pages[0]!), await status(second)]
@@ -199,7 +207,7 @@ describe('four tabs and a server', () => {
 })
 
 describe('a room without direct links', () => {
-  it('three tabs join and finalise over the relay alone', async () => {
+  it('lets three tabs join and finalise blocks through the relay alone', async () => {
     const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
     const browser = await sharedBrowser()
     const contexts = await Promise.all(Array.from({ length: 3 }, () => browser.newContext()))

@@ -1,4 +1,7 @@
-/** What happens to the page of a tab that stays open: its host gets another build, or goes away for a while; the browser translates it; the computer's clock is wrong, it naps, its browser is old. */
+/**
+ * Tests how an open tab copes with its environment: a new build on the host, an unreachable host,
+ * browser translation, a wrong clock, suspension and an old browser.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-core'
@@ -26,7 +29,8 @@ afterAll(async () => {
   await Promise.all(pages.map(page => page.context().close()))
   await host?.stop()
 })
-// Each page goes on with its practice room, and would take the time of those that are looked at next.
+// Close each test's pages, because their simulations would keep running and take CPU time from
+// later tests.
 afterEach(async () => {
   const [own, shared] = [pages.filter(page => page.url().startsWith(host.url)), pages.filter(page => !page.url().startsWith(host.url))]
   await Promise.all(own.map(page => page.context().close()))
@@ -46,13 +50,13 @@ async function visit(hash: string, url = host.url, prepare?: (context: BrowserCo
   return page
 }
 
-/** For several blocks of the practice room. */
+/** Long enough for several blocks of the simulation. */
 const BLOCKS_MS = 60_000
 
 const reload = (page: Page) => page.getByRole('button', { name: 'Reload the page' })
 
-describe('a tab that only watches, and has not loaded everything', () => {
-  it('says that there is a newer page, and has its drafts after the reload', () =>
+describe('a tab that has not joined and has not loaded all of its code', () => {
+  it('reports that a newer version of the page exists, and keeps its drafts across the reload', () =>
     report('another build', async () => {
       const page = await visit('#/agent')
       await page.getByText('TOML', { exact: true }).click()
@@ -74,7 +78,7 @@ describe('a tab that only watches, and has not loaded everything', () => {
       await page.getByRole('heading', { name: 'Chain' }).waitFor()
     }))
 
-  it('says that nobody serves the page, and offers the reload when somebody does again', () =>
+  it('reports that the server is unreachable, and offers a reload when it is back', () =>
     report('nobody serves the page', async () => {
       const page = await visit('')
       await page.getByRole('button', { name: 'Take part' }).waitFor()
@@ -89,7 +93,7 @@ describe('a tab that only watches, and has not loaded everything', () => {
     }))
 })
 
-it('a screen whose styles and code were missed at first has both', () =>
+it('loads a screen’s styles and code even if the first request for each file fails', () =>
   report('missed at first', async () => {
     const missed = new Set<string>()
     const page = await visit('', host.url, context =>
@@ -107,7 +111,7 @@ it('a screen whose styles and code were missed at first has both', () =>
     expect(await reload(page).count()).toBe(0)
   }))
 
-it('a page whose program does not run says what may help', () =>
+it('suggests a remedy when the page’s script fails to run', () =>
   report('not started', async () => {
     const page = await visit('', host.url, context =>
       context.route(/\/index-[^/]+\.js$/, route => route.fulfill({ contentType: 'text/javascript', body: 'newer syntax' }))
@@ -115,7 +119,7 @@ it('a page whose program does not run says what may help', () =>
     await page.getByText('open it in a newer browser').waitFor()
   }))
 
-it('a worker whose file never arrives is begun anew', () =>
+it('restarts a worker whose script never arrives', () =>
   report('a file that never arrives', async () => {
     let asked = 0
     const page = await visit('', host.url, async context => {
@@ -132,10 +136,10 @@ it('a worker whose file never arrives is begun anew', () =>
 describe('a page that the browser translates', () => {
   const textOf = (page: Page, where = 'main') => page.locator(where).innerText()
   const finalHeight = async (page: Page) => Number(/final #(\d+)/.exec(await textOf(page, '.head'))![1])
-  /** Who has won, and the words about it in capitals. */
+  /** Matches the winner's name, followed by translated (upper-case) text. */
   const WINNER = /(Fern|Moth|Otter|Quartz|Wren) [A-Z ]{8,}/
 
-  it('goes on, keeps names, and leaves no old words behind', () =>
+  it('keeps updating, leaves names untranslated and shows no stale text', () =>
     report('translated', async () => {
       const page = await visit('')
       const plain = await visit('#/proof')
@@ -161,7 +165,7 @@ describe('a page that the browser translates', () => {
         BLOCKS_MS
       )
 
-      // Dialogs and screens come and go, and take their translations with them.
+      // Opening and closing dialogs and screens must also remove their translated text.
       await page.getByRole('button', { name: 'Help' }).click()
       await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click()
       await showScreen(page, '#/chain')
@@ -184,11 +188,13 @@ describe('a page that the browser translates', () => {
     }))
 })
 
-/** For a server whose clock is that much ahead of the tabs'. */
+/** A Node.js option that puts the server's clock ten minutes ahead of the tabs' clocks. */
 const TEN_MINUTES_AHEAD = `--import=data:text/javascript,${encodeURIComponent('const { now } = Date; Date.now = () => now() + 600_000')}`
-/** Slow enough that the dial counts the seconds. */
+/** Long enough for the dial to count down whole seconds. */
 const COUNTED_MS = 2000
-/** A phone in a pocket: its peers ask it for a sign of life twice. */
+/**
+ * How long the tab is suspended, like a phone in a pocket. Its peers ping it twice in this time.
+ */
 const NAP_MS = 12_000
 const LINKED_MS = 30_000
 
@@ -210,7 +216,9 @@ describe('a tab in a room', () => {
     members.push(page)
     return { page, ...(await join(page)) }
   }
-  /** By a room link, on a host that serves it to a browser of 2023. */
+  /**
+   * Joins through a room link, from a host that makes the browser behave like one from early 2023.
+   */
   const joinedOld = async () => {
     const { networkId, relays } = (await (await fetch(`${server.url}/api/bootstrap`)).json()) as { networkId: string; relays: string[] }
     const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context => context.addInitScript({ content: FORGET }))
@@ -218,7 +226,7 @@ describe('a tab in a room', () => {
     await page.getByRole('button', { name: /^Join as / }).click()
     return { page, ...(await waitForStatus(page, 'a member', ({ agentId }) => agentId !== '', LINKED_MS)) }
   }
-  /** Seconds for which each link has lasted, by peer and kind. */
+  /** Returns the age of each link in seconds, keyed by transport and peer ID. */
   const linksOf = (page: Page) =>
     page.evaluate(
       () =>
@@ -231,7 +239,7 @@ describe('a tab in a room', () => {
         })
     )
 
-  it('whose clock is ten minutes behind makes its blocks, counts down to the next one, and says that the clock is wrong', () =>
+  it('proposes blocks, shows a correct countdown and warns the user when its clock is ten minutes behind', () =>
     report('ten minutes behind', async () => {
       const watcher = await visit('', `${server.url}/`)
       await watcher.getByRole('button', { name: 'Just watch' }).click()
@@ -240,12 +248,12 @@ describe('a tab in a room', () => {
       const maker = async () => ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
       await waitFor('a block of its own', maker, found => found === name, BLOCKS_MS)
       expect(await page.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
-      // Who only watches sees final blocks come, and no votes.
+      // A tab that only watches receives final blocks but no votes.
       await watcher.getByText('This computer’s clock is 10 minutes behind').waitFor()
       expect(await watcher.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
     }))
 
-  it('of a browser of early 2023 is linked directly, and keeps its links over a nap', () =>
+  it('connects directly from a browser of early 2023, and keeps its links while it is suspended', () =>
     report('old browser', async () => {
       const [old, other] = [await joinedOld(), await joined()]
       expect(await old.page.evaluate(() => 'withResolvers' in Promise)).toBe(false)
@@ -257,7 +265,7 @@ describe('a tab in a room', () => {
           LINKED_MS
         )
       await Promise.all([linked(old, other), linked(other, old)])
-      // One by the relay ends where a direct one has come.
+      // Relayed links are left out of the comparison, because they close once a direct link exists.
       const before = await linksOf(old.page)
       const wake = await freezeWorkers(old.page)
       await sleep(NAP_MS)
@@ -273,7 +281,7 @@ describe('a tab in a room', () => {
       expect((await linksOf(other.page))[`webrtc ${old.peerId}`]).toBeGreaterThanOrEqual(NAP_MS / 1000)
     }))
 
-  it('goes on when most clocks say that the server’s is wrong', () =>
+  it('keeps finalising blocks when most clocks disagree with the server’s', () =>
     report('most clocks are right', async () => {
       while (members.length < 3) await joined()
       const { finalHeight } = await waitForStatus(members[0]!, 'votes of all', ({ quorum }) => quorum.validators > members.length, BLOCKS_MS)

@@ -1,4 +1,7 @@
-/** Most of a class vanishes without a goodbye: every screen reports the pause, and the teacher forces a restart. */
+/**
+ * Tests a class in which most students disappear without a goodbye. Every screen reports the pause,
+ * and the teacher forces a restart.
+ */
 import { expect, it } from 'vitest'
 import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus, status, waitForStatus } from './support/node'
@@ -7,7 +10,7 @@ import { reporter } from './support/report'
 import { startServer } from './support/server'
 import { waitFor } from './support/wait'
 
-it('a paused class names the missing on every screen, and a forced restart labels the blocks that it finalised', async () => {
+it('reports a paused class on every screen, and labels the blocks that a forced restart finalises', async () => {
   const server = await startServer()
   const room = await Classroom.open(server)
   const report = reporter(
@@ -21,7 +24,8 @@ it('a paused class names the missing on every screen, and a forced restart label
       await room.states('votes', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
-      // All three lose their links at once, so no goodbye arrives and no recovery fits in between.
+      // Cut all three off together, so that no goodbye arrives and no recovery can happen in
+      // between.
       const peerIds = (await Promise.all([serverStatus(server.url), ...[phone, ...voters].map(page => status(page))])).map(({ peerId }) => peerId)
       await Promise.all(voters.map(voter => voter.evaluate(ids => window.quorumble!.cut(ids), peerIds)))
       await Promise.all(voters.map(voter => voter.context().close()))

@@ -1,4 +1,4 @@
-/** Space that costs something, in real tabs: whoever keeps more of it makes more blocks. */
+/** Tests proof of space in real tabs: a node with a larger plot wins more blocks. */
 import { expect, it } from 'vitest'
 import type { Page } from 'playwright-core'
 import { sharedBrowser } from './support/chromium'
@@ -7,21 +7,23 @@ import { MIB, plots, plotsWhen } from './support/plots'
 import { withReport } from './support/report'
 import { startServer } from './support/server'
 
-/** A proof that is made in time must also arrive in time, from four tabs on two processors. */
+/** Leaves enough time for proofs to arrive when four tabs share two cores. */
 const INTERVAL_MS = 1000
-/** What the tabs keep, MiB. */
+/** The size of each tab's plot. */
 const SIZES = [1, 2, 4, 8]
 const BLOCKS = 60
-/** Until plots are registered and old enough, and until the blocks are there. */
+/** Timeouts for the plots to be registered and mature, and for the blocks to become final. */
 const RIPE_MS = 60_000
 const CHAIN_MS = 120_000
 /**
- * MiB that the maker of a block keeps on average: 5.67 where blocks go by space, 3.75 where every tab makes as many. Of 200,000 draws of 60 blocks by space one in 10,000 was below, and
- * of those without regard to space 96 in 100.
+ * The lower bound for the mean plot size of the blocks' proposers. The expected mean is 5.67 MiB if
+ * wins are proportional to space, and 3.75 MiB if all tabs win equally often. In 200,000 simulated
+ * samples of 60 blocks, 1 in 10,000 fell below this bound with proportional wins, and 96 in 100 did
+ * with equal wins.
  */
 const LEAST_MEAN = 4.36
 
-it('four tabs with plots of 1, 2, 4 and 8 MiB share the blocks as they share the space', async () => {
+it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to their space', async () => {
   const server = await startServer({ intervalMs: INTERVAL_MS, env: { QUORUMBLE_FAMILY: 'spacetime,maturity=4' } })
   const browser = await sharedBrowser()
   const contexts = await Promise.all(SIZES.map(() => browser.newContext()))
@@ -48,7 +50,8 @@ it('four tabs with plots of 1, 2, 4 and 8 MiB share the blocks as they share the
           },
           [from, BLOCKS]
         )
-        // The server has the small plot that everybody has: a thousandth of the smallest.
+        // The server has only the default plot, which is a thousandth of the smallest one here, so
+        // it counts as 0.
         const sizes = makers.map(maker => owners.get(maker) ?? 0)
         const made = (count: number): string => SIZES.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
         console.log(`of the first 20 blocks ${made(20)}, of ${BLOCKS} ${made(BLOCKS)}`)

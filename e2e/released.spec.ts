@@ -1,4 +1,4 @@
-/** The page opens a Chromium profile and a saved class that release 9675733 wrote. */
+/** Tests that the page can open a Chromium profile and a saved class written by release 9675733. */
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -14,15 +14,17 @@ import { withReport } from './support/report'
 import { startStaticServer, type StaticServer } from './support/staticServer'
 import { patience } from './support/wait'
 
-/** Browser storage belongs to an origin, so the page must appear at the address it had then. */
+/** Browser storage is tied to an origin, so the page must be served at its original address. */
 const ORIGINAL_HOST = '127.0.0.1:8320'
 const START_MS = 60_000
-/** Minutes after the profile was written, so that the result does not depend on today's date. */
+/**
+ * A time shortly after the profile was written, so that the result does not depend on today's date.
+ */
 const REOPENED_AT = 1_798_239_600_000
 
 const sample = (name: string) => fileURLToPath(new URL(`../vectors/released/9675733/${name}`, import.meta.url))
 
-describe('browser data of 9675733', () => {
+describe('browser data from release 9675733', () => {
   let host: StaticServer
   let profile: string
   let context: BrowserContext
@@ -50,7 +52,7 @@ describe('browser data of 9675733', () => {
       body
     )
 
-  it('the agent returns with its key, chain and plot', () =>
+  it('restores the agent with its key, chain and plot', () =>
     reported('released-agent', async () => {
       const status = await waitForStatus(page, 'the stored chain', each => each.finalHeight >= 25, START_MS)
       expect(status).toMatchObject({ name: 'Comet-13', agentId: '0322a15ace0748b6f4772043341abf7feb1f7d82', family: 'spacetime' })
@@ -59,7 +61,7 @@ describe('browser data of 9675733', () => {
       await waitForStatus(page, 'a new final block', each => each.finalHeight > 26, START_MS)
     }))
 
-  it('the solved level and the finished lesson are still marked', () =>
+  it('still marks the solved level and the finished lesson', () =>
     reported('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
       await page.getByText(/^1 of \d+ are solved/).waitFor()
@@ -68,7 +70,7 @@ describe('browser data of 9675733', () => {
       expect(await page.locator('a[href^="#/lab/lesson/"]', { hasText: '✓' }).count()).toBe(1)
     }))
 
-  it('the saved class opens', () =>
+  it('opens the saved class', () =>
     reported('released-class', async () => {
       await showScreen(page, '#/class/past')
       await page.getByLabel('Open a saved class').setInputFiles(sample('class/quorumble-class.json'))

@@ -1,4 +1,7 @@
-/** The server of a room has opened a new network: whoever is in the old one finds out at once, keeps key and chain as a file, and is in the new one with one tap. */
+/**
+ * Tests what a tab does when its server opens a new network. The tab notices immediately, can save
+ * its old key and chain to a file, and joins the new network with one tap.
+ */
 import { rm } from 'node:fs/promises'
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -11,7 +14,10 @@ import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
-/** Final blocks that a tab has seen come: one that is closed may not have written the last of them, nor those that it has just caught up with. */
+/**
+ * The number of new final blocks to wait for. A tab that is closed may not have stored its latest
+ * blocks, or those that it has just synced.
+ */
 const KEPT = 3
 const BLOCKS_MS = 30_000
 
@@ -36,14 +42,17 @@ describe('a server that opens a new network', () => {
   )
   const room = () => serverStatus(server.url)
 
-  /** Started again on the same address, with the old data put aside. */
+  /** Restarts the server at the same address with a new network, archiving the old data. */
   async function renew(): Promise<void> {
     const { port, dataDir } = server
     await server.kill('SIGTERM')
     server = await startServer({ port, dataDir, intervalMs: 500, env: { QUORUMBLE_NEW_NETWORK: '1' } })
   }
 
-  /** @returns bytes of the file that a person gets */
+  /**
+   * Saves the key and chain through the page.
+   * @returns the size of the downloaded file in bytes
+   */
   async function saved(): Promise<number> {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save my key and chain' }).click()])
     expect(download.suggestedFilename()).toMatch(/^quorumble-.+[.]node$/)
@@ -53,12 +62,12 @@ describe('a server that opens a new network', () => {
     return bytes
   }
 
-  it('says so to a tab that is open and to one that comes back; the old key and chain can be saved', () =>
+  it('notifies both an open tab and a returning tab, and lets each save its old key and chain', () =>
     report('new network', async () => {
       page = await openPage(context, server.url)
       const first = await join(page)
       await waitForStatus(page, 'a chain worth keeping', ({ finalHeight }) => finalHeight > KEPT, BLOCKS_MS)
-      // The page has not loaded everything yet.
+      // Restart while the page has not yet loaded all of its code.
       await renew()
       await page.getByRole('heading', { name: 'Today’s room is here' }).waitFor()
       expect(await audit(page, 'a new room')).toEqual([])
@@ -67,7 +76,8 @@ describe('a server that opens a new network', () => {
       const second = await room()
       expect(second.networkId).not.toBe(first.networkId)
       await waitForStatus(page, 'the new room', each => each.networkId === second.networkId && each.finalHeight > second.finalHeight + KEPT, BLOCKS_MS)
-      // A busy disk takes the first blocks seconds later, and a tab that is closed before has none of them.
+      // A busy disk can take seconds to store the first blocks, and closing the tab before then
+      // would lose them.
       const onDisk = () =>
         page.evaluate(async () => {
           const file = await window.quorumble!.exportNode()

@@ -1,6 +1,7 @@
 /**
- * What a room's authority can do, in real tabs of one browser without any server: change the family on the running chain, and go on when the quorum is gone.
- * The founder's tab is the authority of its network, and the next one that is opened after it.
+ * Tests the powers of a room's authority, in tabs of one browser without a server: changing the
+ * family of a running chain, and restarting after the quorum is lost. The founder's tab is the
+ * authority. Once it is closed, the next tab that opens takes over.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -14,15 +15,21 @@ import { startStaticServer } from './support/staticServer'
 import type { StaticServer } from './support/staticServer'
 import { waitFor } from './support/wait'
 
-/** Members that all vote: from four on they do, also when the founder has left, and two of five are no quorum. */
+/**
+ * All members vote in a room of four or more, so five still do after the founder leaves. Two of
+ * five are not a quorum.
+ */
 const TABS = 5
 const JOIN_MS = 30_000
-/** A change is decided some epochs ahead, two seconds a block; many times over for a busy machine. */
+/**
+ * A change is scheduled a few epochs ahead, at two seconds per block. This allows many times that
+ * for a busy machine.
+ */
 const CHANGE_MS = 150_000
 const SOON_MS = 20_000
-/** Of a room that a browser founds. */
+/** The epoch length in a room founded by a browser. */
 const EPOCH_BLOCKS = 2
-/** Missing voters are given up after some slots. */
+/** Covers the few slots after which a node treats silent validators as missing. */
 const STALL_MS = 60_000
 
 type RoomStatus = NodeStatus & {
@@ -31,7 +38,7 @@ type RoomStatus = NodeStatus & {
 }
 
 describe('a room without an authority', () => {
-  it('R12: warns from the start that it goes on by itself, and of what that may cost', async () => {
+  it('shows the inactivity leak and its risk from the start (R12)', async () => {
     const server = await startServer({ env: { QUORUMBLE_LEAK: '36' } })
     const context = await (await sharedBrowser()).newContext()
     try {
@@ -54,7 +61,7 @@ describe('a room and its authority', () => {
   const founder = () => pages[0]!
 
   beforeAll(async () => {
-    // A folder of a static host, as people have one.
+    // Serve the page from a subfolder, as personal static hosts often do.
     host = await startStaticServer('/~class/quorumble/')
     context = await (await sharedBrowser()).newContext({ viewport: { width: 1280, height: 900 }, reducedMotion: 'reduce' })
   })
@@ -71,7 +78,10 @@ describe('a room and its authority', () => {
   const until = (page: Page, what: string, fits: (each: RoomStatus) => boolean, ms: number) =>
     waitForStatus(page, what, each => fits(each as RoomStatus), ms) as Promise<RoomStatus>
 
-  /** The last block of an epoch and the first of the next one, as this tab has them. */
+  /**
+   * Returns this tab's blocks at heights `first - 1` and `first`, on either side of an epoch
+   * boundary.
+   */
   const chainAround = (page: Page, first: number) =>
     page.evaluate(async height => {
       const found = await Promise.all([height - 1, height].map(each => window.quorumble!.block(each)))
@@ -81,7 +91,7 @@ describe('a room and its authority', () => {
       })
     }, first)
 
-  it('changes the family by a dialog, on the running chain: decided, counted down, in force (PROTOCOL §8)', () =>
+  it('changes the family of a running chain from a dialog, and shows the change as scheduled and then in effect (PROTOCOL §8)', () =>
     report('change of family', async () => {
       const page = await openPage(context, host.url)
       pages.push(page)
@@ -105,7 +115,7 @@ describe('a room and its authority', () => {
       await dialog.getByText(/the next block comes at 00:00 UTC on \w+,? \d+ \w+, in about \d+ (h|min|s)\b/).waitFor()
       await dialog.getByLabel('daily').fill('')
       await pace.fill(old)
-      // Arrows move among radio buttons: Chaos stands left of Midnight.
+      // Arrow keys move between radio buttons, and Chaos is to the left of Midnight.
       await dialog.getByRole('radio', { name: 'Midnight' }).focus()
       await page.keyboard.press('ArrowLeft')
       await dialog.getByText('Producers take turns').waitFor()
@@ -124,7 +134,7 @@ describe('a room and its authority', () => {
       const all = await Promise.all(pages.map(roomOf))
       expect(new Set(all.map(each => each.agentId)).size, 'each tab is an agent').toBe(TABS)
       for (const { peers } of all) expect(peers.map(({ transport }) => transport)).toEqual(Array(TABS - 1).fill('tab'))
-      // Between two blocks, and two epochs, on every tab.
+      // Every tab switches at the same block, which is the first of an epoch.
       const { fromHeight } = room.scheduled!
       expect((fromHeight - 1) % EPOCH_BLOCKS).toBe(0)
       const places = await Promise.all(pages.map(each => chainAround(each, fromHeight)))
@@ -138,7 +148,7 @@ describe('a room and its authority', () => {
       )
     }))
 
-  /** Makers of the newest final blocks, twice as many as there are tabs. */
+  /** Counts the distinct proposers of the latest `2 * TABS` final blocks. */
   const makers = async (finalHeight: number): Promise<number> => {
     const found = await founder().evaluate(([last, count]) => Promise.all(Array.from({ length: count }, (_, i) => window.quorumble!.block(last - i))), [
       finalHeight,
@@ -147,7 +157,10 @@ describe('a room and its authority', () => {
     return new Set(found.map(each => (each.ok ? (each.value as { proposer?: string }).proposer : undefined))).size
   }
 
-  /** Who has come back keeps silent up to the height that it has voted for elsewhere; then it makes blocks again, in its turn. */
+  /**
+   * Waits until every tab votes and proposes. A tab that rejoins stays silent up to the height that
+   * it voted for on its old chain, and then proposes in its turn again.
+   */
   const everybodyVotes = () =>
     waitFor(
       'all of them in the set, and final blocks by each of them',
@@ -159,7 +172,7 @@ describe('a room and its authority', () => {
       CHANGE_MS
     )
 
-  it('goes on without those whom it cannot hear when its authority says so, after it was asked; they hear of it, and join again with one tap', () =>
+  it('restarts without the unreachable validators once the authority confirms, and lets them rejoin with one tap', () =>
     report('re-anchor', async () => {
       await everybodyVotes()
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
@@ -198,7 +211,7 @@ describe('a room and its authority', () => {
       expect(all).toHaveLength(TABS)
     }))
 
-  it('lives on in this browser when its founder’s tab is closed, the others vote and leave, and somebody opens the page again', () =>
+  it('passes the authority to the next tab that opens after the founder and all other tabs have closed', () =>
     report('succession', async () => {
       await everybodyVotes()
       const { agentId, name } = await roomOf(founder())
@@ -220,7 +233,8 @@ describe('a room and its authority', () => {
 
       const next = await openPage(context, host.url)
       pages.splice(0, 2, next)
-      // The closed tabs may have finalised more than this one knows, so only the user may restart the room.
+      // The closed tabs may have finalised blocks that this tab lacks, so only the user may restart
+      // the room.
       await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
       await next.getByRole('button', { name: 'Force the restart' }).click()
       const after = await until(next, 'final blocks again', each => each.finalHeight > before.finalHeight + 2, STALL_MS)

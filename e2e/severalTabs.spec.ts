@@ -1,4 +1,7 @@
-/** Several tabs of one browser, as people have them: none undoes what another one has done, and each comes back as itself. */
+/**
+ * Tests that tabs of one browser do not overwrite each other's data, and that each keeps its
+ * identity across a reload.
+ */
 import { describe, expect, it } from 'vitest'
 import { joinTab, status, waitForStatus } from './support/node'
 import { openPage, showScreen } from './support/page'
@@ -11,7 +14,7 @@ const BACK_MS = 60_000
 describe('tabs of one browser', () => {
   const visit = withoutServer()
 
-  it('that only watches and changes the theme leaves the other one a node; tabs that are reloaded together stay who they are', () =>
+  it('keep their identities when they reload together, even after a watching tab has changed the theme', () =>
     visit('settings and places', async ({ url, context, pages }) => {
       const watching = await openPage(context, url)
       const nodes = [await joinTab(context, url), await joinTab(context, url, 'unseen')]
@@ -27,7 +30,7 @@ describe('tabs of one browser', () => {
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
-  it('keep the newest draft of a meme, whichever studio is looked at last', () =>
+  it('keep the newest meme draft, whichever tab leaves the studio last', () =>
     visit('drafts', async ({ url, context, pages }) => {
       const [idle, busy] = [await openPage(context, `${url}#/memes`), await openPage(context, `${url}#/memes`)]
       pages.push(idle, busy)
@@ -38,7 +41,7 @@ describe('tabs of one browser', () => {
       const isKept = () => idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), words)
       await waitFor('the draft on the disk', isKept, Boolean, SOON_MS)
       await busy.close()
-      // Whoever leaves a studio writes down what was changed there: nothing.
+      // Leaving the studio saves only that tab's changes, and this tab has none.
       await showScreen(idle, '#/chain')
       await idle.getByRole('heading', { name: 'Chain' }).waitFor()
       const next = await openPage(context, `${url}#/memes`)

@@ -1,6 +1,8 @@
 /**
- * A new tab fetches a state of thousands of agents from four servers over libp2p: two honest ones that hold back for a while, one that lies, one that never answers. It says how far it is and how long it will
- * take, goes on after a reload where it was, and ends with the state that the certificates name.
+ * Tests state sync over libp2p. A new tab downloads a state with thousands of agents from four
+ * servers: two are honest but delay their replies, one sends corrupt data and one never replies.
+ * The tab must show its progress and the time left, resume after a reload, and end with the
+ * certified state.
  */
 import { cp, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -19,7 +21,10 @@ import { startServer } from './support/server'
 import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
-/** More than two snapshots ahead of a new tab, so that it fetches the state; and with so many agents that four peers have something to give. */
+/**
+ * The chain is more than two snapshots ahead of a new tab, so the tab syncs the state. It has
+ * enough agents that all four peers are asked for chunks.
+ */
 const CHAIN = { blocks: 133, agents: 4_000, validators: 30, changes: 2, replaced: 3 }
 const FAULTS = ['holds', 'holds', 'lies', 'stalls']
 const START_MS = 60_000
@@ -27,7 +32,7 @@ const SYNC_MS = 90_000
 
 type Syncing = NodeStatus & { syncing: { phase: string; done: number; total: number; bytes: number; etaMs: number | null } | null }
 
-describe('a state from four peers', () => {
+describe('state sync from four peers', () => {
   let chain: MadeChain
   const servers: RunningServer[] = []
   const folders: string[] = []
@@ -52,7 +57,7 @@ describe('a state from four peers', () => {
   const syncing = async (page: Page): Promise<Syncing> => (await status(page)) as Syncing
   const relayOf = async ({ url }: RunningServer): Promise<string> => ((await (await fetch(`${url}/api/bootstrap`)).json()) as { relays: string[] }).relays[0]!
 
-  it('T057–T065: completes beside a liar, who is dropped with the reason, and a silent peer, who is passed over; time left is shown; a reload resumes (T064)', () =>
+  it('drops a Byzantine peer, skips a silent peer, shows the time left and resumes after a reload', () =>
     withReport(
       'state from four peers',
       () => pages,
@@ -101,7 +106,7 @@ describe('a state from four peers', () => {
           await logOf(page)
         )!
         console.log(sentence)
-        // T064: what the first attempt had was not fetched again.
+        // The chunks from the first attempt were not downloaded again.
         expect(Number(before)).toBeGreaterThanOrEqual(kept)
         await context.close()
       }

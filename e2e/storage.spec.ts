@@ -1,6 +1,7 @@
 /**
- * What a node's disk may do to it: come back older than it was, run full, be killed in the middle of a write, move to another device. No key ever signs twice, nothing
- * final is lost, and the page says what is wrong.
+ * Tests a tab's storage when it is restored from an old copy, runs full, is killed during a write
+ * or moves to another device. No key may sign twice, no final block may be lost, and the page must
+ * report the problem.
  */
 import { describe, expect, it } from 'vitest'
 import { sharedBrowser } from './support/chromium'
@@ -13,16 +14,17 @@ import { withReport } from './support/report'
 import { waitFor } from './support/wait'
 import { withoutServer } from './support/withoutServer'
 
-/** Several blocks at the playground's own pace. */
+/** Long enough for several blocks at the default block interval. */
 const BLOCKS_MS = 90_000
 
-// A founder makes a block every two seconds and votes alone: side by side, these rooms leave each other enough.
-describe.concurrent('the disk of a tab', () => {
+// A founder proposes a block every two seconds and votes alone, so these rooms are cheap enough to
+// run concurrently.
+describe.concurrent('a tab’s storage', () => {
   const visit = withoutServer()
 
-  it('R6: a voter whose database is put back to an old copy signs nothing twice, says so, and votes again above its mark', () =>
+  it('never signs twice after an old copy of its database is restored, reports it, and votes again above its watermark (R6)', () =>
     visit('restored database', async ({ url, context, pages }) => {
-      // The founder votes alone; the other keeps the chain.
+      // The founder votes alone, and the other tab only stores the chain.
       const founder = await joinTab(context, url, 'unseen')
       const witness = await joinTab(context, url, 'unseen')
       pages.push(founder, witness)
@@ -48,7 +50,7 @@ describe.concurrent('the disk of a tab', () => {
       await back.getByText('An older database').waitFor()
     }))
 
-  it('a whole node moves to another browser as a file: same chain, same agent, key under a passphrase; a changed file changes nothing', () =>
+  it('moves a node’s chain and encrypted key to another browser as a file, and rejects a corrupted file', () =>
     visit('moved node', async ({ url, context, pages }) => {
       const from = await joinTab(context, url, 'unseen')
       pages.push(from)
@@ -82,7 +84,7 @@ describe.concurrent('the disk of a tab', () => {
       await there.close()
     }))
 
-  it('T087: with a quota of 20 MiB used up it says so and abstains; within 10 s of having room again it goes on, and nothing is torn', () =>
+  it('reports a full quota and abstains, then resumes within 10 s of space being freed, with no torn writes', () =>
     visit(
       'quota',
       async ({ url, context, pages }) => {
@@ -100,7 +102,8 @@ describe.concurrent('the disk of a tab', () => {
         expect(stuck.reasonCode).toBe('store-doubtful')
         await expect(plots(page, { kind: 'make', bytes: 2 * MIB })).rejects.toThrow('no more room')
         await releaseDisk(page)
-        // What was erased takes its place until the browser tidies up, which some versions put off for minutes: so somebody frees room elsewhere, too.
+        // Deleted data counts against the quota until the browser compacts it, which some versions
+        // delay for minutes. Lift the quota too, so that space is free now.
         await cdp.send('Storage.overrideQuotaForOrigin', { origin })
         const freed = Date.now()
         await waitFor(
@@ -112,16 +115,17 @@ describe.concurrent('the disk of a tab', () => {
         console.log(`with room again after ${Date.now() - freed} ms`)
         await plots(page, { kind: 'make', bytes: 2 * MIB })
         const [plot] = await plotsWhen(page, 'that are whole', ({ state }) => state === 'whole')
-        // A graphics card that makes other pages than the processor is given up.
+        // The node stops using a GPU whose plot pages differ from the CPU's, so this shows that
+        // they match.
         expect(plot!.onCard).toBe(true)
-        // S089: it finds the same in plots, too, however slow this one is.
+        // The GPU's search results also match the CPU's, however slow this emulated GPU is.
         expect(await cardTimes(page)).toBeGreaterThan(0)
         expect((await inspectDisk(page, networkId, 0)).torn).toEqual([])
       },
       { hasCard: true }
     ))
 
-  it('R6: two tabs with one key, a database each and no lock between them, never sign against each other', () =>
+  it('never signs conflicting votes when two tabs share a key but have separate databases and no lock (R6)', () =>
     visit('one key twice', async ({ url, context, pages }) => {
       for (let i = 0; i < 3; i++) pages.push(await joinTab(context, url, 'unseen'))
       const [founder, twin] = pages
@@ -139,13 +143,13 @@ describe.concurrent('the disk of a tab', () => {
       )
       expect(new Set(all.map(each => each.finalHash)).size).toBe(1)
       for (const page of pages) expect(await logOf(page)).not.toContain('That is evidence')
-      // Both were at work: one held back because the other had promised something.
+      // Both tabs were really voting: one abstained because the other had already signed.
       expect((await logOf(founder!)) + (await logOf(twin!))).toMatch(/Abstained at #\d+/)
     }))
 })
 
-describe('kills', () => {
-  it('crashed renderers, a killed browser, a killed server: nothing torn, nothing lost, nothing signed twice, all back at the tip', async () => {
+describe('killed processes', () => {
+  it('recover from renderer, browser and server kills with no torn writes, lost blocks or double votes', async () => {
     const seeds = [1, 2, 3]
     const range = await KillRange.open(seeds[0]!)
     try {
@@ -158,7 +162,8 @@ describe('kills', () => {
           for (const figures of [await range.crashRenderers(seeds.length), await range.killBrowsers(1), await range.killServers(1)]) {
             expect(figures).toMatchObject({ torn: 0, lost: 0, doubleVotes: 0, back: figures.kills })
           }
-          // Whoever has it now: tabs that return at once take any free slot of their browser.
+          // Any tab may own the plot now, because tabs that reopen together take whichever identity
+          // slot is free.
           const kept = await waitFor(
             'the plot that was interrupted',
             async () => (await Promise.all(range.pages().map(page => plots(page)))).flat(),

@@ -1,4 +1,4 @@
-/** Slow, full or contested storage must never cost a starting tab its agent. */
+/** Tests that a starting tab never loses its agent because storage is slow, full or contended. */
 import type { Page, Worker } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
 import { INSECURE_HOST } from './support/chromium'
@@ -13,8 +13,9 @@ const agentOf = async (page: Page): Promise<string> => (await waitForStatus(page
 const insecure = (url: string): string => url.replace('127.0.0.1', INSECURE_HOST)
 
 /**
- * Holds up every open of a database until the returned function is called: opens queue behind an
- * upgrade, which waits for a connection that stays open. The upgrade aborts, so nothing changes.
+ * Blocks every attempt to open a database until the returned function is called. The attempts queue
+ * behind an upgrade, which waits for a connection that stays open. The upgrade aborts, so the
+ * database is unchanged.
  */
 async function stallDatabase(page: Page, name: string): Promise<() => Promise<void>> {
   const connection = await page.evaluateHandle(async database => {
@@ -28,7 +29,10 @@ async function stallDatabase(page: Page, name: string): Promise<() => Promise<vo
   return () => connection.evaluate(db => db.close())
 }
 
-/** Keeps the node's worker in one long task, as a slow device does, until the returned function is called. */
+/**
+ * Keeps the node's worker in one long task, as a slow device does, until the returned function is
+ * called.
+ */
 async function occupyNodeWorker(page: Page): Promise<() => Promise<void>> {
   const worker: Worker = page.workers().find(each => each.url().includes('node.worker'))!
   // A blob URL is the one signal that a worker can read without returning to its event loop.
@@ -57,7 +61,7 @@ async function occupyNodeWorker(page: Page): Promise<() => Promise<void>> {
 describe('storage while a node starts', () => {
   const visit = withoutServer()
 
-  it('waits for a slow database, says so, and keeps the agent even if the user joins temporarily meanwhile', () =>
+  it('waits for a slow database, reports the wait, and keeps the agent even if the user joins temporarily meanwhile', () =>
     visit('slow database', async ({ url, context, pages }) => {
       const page = await joinTab(context, url)
       const other = await openPage(context, `${url}no-such-page`)
@@ -78,7 +82,7 @@ describe('storage while a node starts', () => {
       expect(await agentOf(page)).toBe(agentId)
     }))
 
-  it('on plain http, leaves a busy tab its agent and gives reloaded and reopened tabs their own', () =>
+  it('does not take a busy tab’s agent on plain http, and gives reloaded and reopened tabs their own agents back', () =>
     visit('busy tab', async ({ url, context, pages }) => {
       const first = await joinTab(context, insecure(url), 'unseen')
       pages.push(first)
@@ -103,7 +107,7 @@ describe('storage while a node starts', () => {
   it.each([
     ['localhost', (url: string) => url],
     ['plain http', insecure]
-  ])('on %s, names a full quota as the cause and starts once there is room', (name, address) =>
+  ])('reports a full quota on %s, and starts once space is free', (name, address) =>
     visit(`quota at start on ${name}`, async ({ url, context, pages }) => {
       const page = await openPage(context, address(url))
       pages.push(page)

@@ -1,4 +1,7 @@
-/** What else a teacher does with a class, by keyboard alone; and what becomes of an experiment when the server, the teacher's device or a third of the class is suddenly gone. */
+/**
+ * Tests the teacher's controls using only the keyboard, and how an experiment survives the sudden
+ * loss of the server, the teacher's device or a third of the class.
+ */
 import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { audit } from './support/axe'
@@ -51,7 +54,7 @@ describe('a teacher', () => {
     await press(teacher, 'Back to normal')
     await press(teacher, 'Done')
   }
-  /** Somebody goes to the other half by mouse, and back by keyboard. */
+  /** Moves a student to the other half with the mouse, and back with the keyboard. */
   const dragAndPress = async (teacher: Page) => {
     await teacher.setViewportSize({ width: 1280, height: 800 })
     const [left, right] = ['Left half', 'Right half'].map(name => teacher.getByRole('region', { name })) as [Locator, Locator]
@@ -70,14 +73,14 @@ describe('a teacher', () => {
     await back.waitFor()
     expect(await back.evaluate(element => element === document.activeElement), 'the keyboard stays with the name').toBe(true)
   }
-  /** Blocks become final at the server, from now on. */
+  /** Waits for the server to finalise two more blocks. */
   const goesOn = async () => {
     const { finalHeight } = await serverStatus(server.url)
     const later = () => serverStatus(server.url)
     await waitFor('two more final blocks', later, each => each.finalHeight > finalHeight + 1, FINAL_MS)
   }
 
-  it('pauses all, slows one down, knocks a third out, keeps order, and changes the rules', () =>
+  it('pauses the class, slows one node, disconnects a third, moderates memes and students, and changes the rules', () =>
     report('teaching', async () => {
       const { students, teacher, wall } = room!
       const [anna, ben, mira] = students as [Page, Page, Page]
@@ -96,7 +99,7 @@ describe('a teacher', () => {
       await room!.at(ben, () => ben.getByRole('heading', { name: 'You are slow.' }).waitFor())
       await end(teacher)
 
-      // Two of five are more than a room bears.
+      // Losing two of five validators leaves no quorum.
       await begin(teacher, /^Knock a third out/)
       await room!.states('out', 2)
       expect(await audit(wall, 'wall, a third out')).toEqual([])
@@ -154,7 +157,7 @@ describe('a teacher', () => {
       await goesOn()
     }))
 
-  it('loses the server, then the own device and a third of the class, each in the middle of an experiment', () =>
+  it('recovers from losing the server during one experiment, and the teacher’s device and a third of the class during another', () =>
     report('class-troubles', async () => {
       const { address, students, teacher } = room!
       await begin(teacher, /^Knock a third out/)
@@ -173,7 +176,7 @@ describe('a teacher', () => {
       await room!.onWall('the split room', 'Left half')
       await teacher.context().close()
       for (const student of students.slice(2)) await student.context().close()
-      // The address opens on any other device.
+      // The teacher's address works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
       await room!.onWall('a final block of those who are left', 'final after', VOTES_MS)

@@ -1,4 +1,7 @@
-/** A third of the class leaves in the middle of an experiment, whichever it is: one closes the tab, another one's browser crashes. The room goes on, and others take their places. */
+/**
+ * Tests that a room continues when a third of the class leaves during any experiment. One student
+ * closes the tab and another's browser crashes. New students replace them before the next test.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { Classroom, FINAL_MS, press } from './support/classroom'
 import { serverStatus } from './support/node'
@@ -11,7 +14,7 @@ import { waitFor } from './support/wait'
 const CLASS = 6
 const EXPERIMENTS = ['Split the room', 'Knock one out', 'Knock a third out', 'Slow one down', 'Ask for a liar', 'Pause all']
 
-describe('a class of which a third leaves', () => {
+describe('a class that loses a third of its students', () => {
   let server: RunningServer
   let room: Classroom | undefined
   let comers = 0
@@ -34,7 +37,7 @@ describe('a class of which a third leaves', () => {
     () => server.output()
   )
 
-  it.each(EXPERIMENTS)('goes on after “%s”', experiment =>
+  it.each(EXPERIMENTS)('keeps finalising blocks after the experiment “%s”', experiment =>
     report(`leaving-${experiment.toLowerCase().replaceAll(' ', '-')}`, async () => {
       await fill()
       const { students, teacher } = room!

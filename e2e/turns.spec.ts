@@ -1,6 +1,7 @@
 /**
- * Turns in one room of vision, in real tabs: whose turn it is on the screen, a tab whose worker stands still, and winners that die just before their turn. One room for all
- * cases, in this order, for each leaves it as the next one needs it.
+ * Tests proposer turns in real tabs of a vision room: the Turns screen, frozen and throttled
+ * workers, and leaders that crash just before their turn. The tests share one room and must run in
+ * order, because each leaves it in the state that the next one needs.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -17,16 +18,22 @@ import { waitFor } from './support/wait'
 const TABS = 4
 const INTERVAL_MS = 1000
 const CHAIN_MS = 120_000
-/** Of each second, for a tab that its browser holds back. */
+/** How much of each second a throttled tab may run. */
 const THROTTLED_MS = 200
-/** Blocks of the chain by which two paces are compared. */
+/** The number of blocks over which block intervals are averaged for comparison. */
 const WINDOW_BLOCKS = 8
 const SLOT_MS = 1200
-/** A member that stands still costs a slot whenever it is first in line. Apart from that a height takes what it took before; the jitter of its winner alone is a third of it. */
+/**
+ * The allowed slowdown of the mean block interval. A frozen member costs one slot whenever it ranks
+ * first. Apart from that the interval should not change, but the leader's jitter alone is a third
+ * of it.
+ */
 const SLOWER_AT_MOST = 1.5
-/** A turn comes to one of five within so many blocks, but for one time in ten thousand. */
+/**
+ * One of five nodes gets a turn within this many blocks, except about once in ten thousand runs.
+ */
 const MOST_TURNS_OF_OTHERS = 40
-/** Tabs that are killed at most until one of them was first in line. */
+/** The most tabs to kill while trying to hit a leader before it proposes. */
 const MAX_KILLS = 6
 
 interface Detail {
@@ -35,15 +42,15 @@ interface Detail {
   proposer: string
   rank: number
   timestamp: number
-  /** Whose turn passed unused before this block's, public keys. */
+  /** The public keys of the higher-ranked proposers that missed their turn for this block. */
   passedOver: string[]
 }
 
-describe('turns in a room of vision', () => {
+describe('turns in a vision room', () => {
   let server: RunningServer
   const pages: Page[] = []
   let context: BrowserContext
-  /** Blocks of the room while all its tabs had their time. */
+  /** Blocks from a period when no tab was frozen or throttled. */
   let healthy: Detail[]
 
   const mining = (page: Page): Promise<MiningStatus> =>
@@ -64,14 +71,19 @@ describe('turns in a room of vision', () => {
 
   const join = (): Promise<Page> => joinTab(context, server.url, 'unseen')
 
-  /** The next blocks that become final, after the one that is under way. */
+  /**
+   * Waits for `count` final blocks after the one in progress. Returns them, preceded by that block.
+   */
   async function nextBlocks(page: Page, count: number): Promise<Detail[]> {
     const from = (await finalHeight(page)) + 1
     await waitForStatus(page, `${count} more final blocks`, each => each.finalHeight >= from + count, CHAIN_MS)
     return Promise.all(Array.from({ length: count + 1 }, (_, i) => block(page, from + i)))
   }
 
-  /** Milliseconds from one block to the next by their own time. `lostSlots`: of those whose turn passed unused, each of whom costs the chain a slot */
+  /**
+   * Returns the mean time between blocks according to their timestamps. `lostSlots` controls
+   * whether to count the slot that each missed turn costs.
+   */
   function paceOf([before, ...blocks]: readonly Detail[], lostSlots: 'counted' | 'left out'): number {
     const lost = lostSlots === 'counted' ? 0 : blocks.reduce((sum, { rank }) => sum + rank * SLOT_MS, 0)
     return (blocks.at(-1)!.timestamp - before!.timestamp - lost) / blocks.length
@@ -101,7 +113,7 @@ describe('turns in a room of vision', () => {
     await server?.stop()
   })
 
-  it('V104, V113, V145, V155: the screen of turns names winner and backups as every tab computes them, and moves with the chain by itself', () =>
+  it('shows the next block on the Turns screen, updates it automatically, and ranks the same leader and backups in every tab', () =>
     report('turns screen', async () => {
       const page = pages[0]!
       await showScreen(page, '#/miner')
@@ -116,7 +128,7 @@ describe('turns in a room of vision', () => {
         text => text !== before,
         CHAIN_MS
       )
-      // All who look at one height name one line.
+      // Tabs at the same height must compute the same proposer ranking.
       const lines = await waitFor(
         'all tabs at one height',
         () => Promise.all(pages.map(mining)),
@@ -127,7 +139,7 @@ describe('turns in a room of vision', () => {
       await lookAway(page)
     }))
 
-  it('M061, V055: a tab whose worker stands still does not stop the others, and is back at the tip afterwards without having signed twice', () =>
+  it('continues while a tab’s worker is frozen, and the tab then catches up without signing twice', () =>
     report('frozen tab', async () => {
       const [watcher, , , frozen] = pages as [Page, Page, Page, Page]
       const own = (await mining(frozen)).my_node_id
@@ -149,7 +161,8 @@ describe('turns in a room of vision', () => {
         top + 2,
         CHAIN_MS
       )
-      // Its heartbeats have to be in blocks again first. A node that was convicted of two signatures would stay out.
+      // The tab is ranked again once its heartbeats reach the chain. A node penalised for signing
+      // twice would stay excluded.
       await waitFor(
         'the tab that stood still among those who make blocks',
         () => mining(watcher),
@@ -158,13 +171,13 @@ describe('turns in a room of vision', () => {
       )
     }))
 
-  it('a tab that has a fifth of its time slows nobody, uses its own turns, and stays at the tip', () =>
+  it('is not slowed by a tab throttled to a fifth of its time, which still uses its turns and keeps up', () =>
     report('throttled tab', async () => {
       const [watcher, , throttled] = pages as [Page, Page, Page]
       const own = (await mining(throttled)).my_node_id
       const release = await throttleWorkers(throttled, THROTTLED_MS)
       const blocks = await nextBlocks(watcher, 2 * WINDOW_BLOCKS)
-      // Chance gives a tab every fifth turn or so, now and then a much later one.
+      // A tab gets about every fifth turn at random, but sometimes waits much longer.
       for (let more = 0; more < MOST_TURNS_OF_OTHERS && !blocks.some(({ proposer }) => proposer === own); more++) blocks.push(...(await nextBlocks(watcher, 1)))
       const top = await finalHeight(watcher)
       await waitForStatus(throttled, 'the tip, throttled as it is', each => each.finalHeight >= top, CHAIN_MS)
@@ -181,13 +194,14 @@ describe('turns in a room of vision', () => {
       expect(made, 'it uses its turns').toBeGreaterThan(0)
     }))
 
-  it('V004, V110, V106, M029: the winner of the next height is killed, and backup 1 makes that block in its slot', () =>
+  it('lets the first backup propose the block when the leader for the next height is killed', () =>
     report('killed winner', async () => {
       const [watcher] = pages as [Page]
       let seen: { height: number; dead: string; backup: string } | null = null
       for (let kills = 0; kills < MAX_KILLS && seen === null; kills++) {
         const keys = new Map(await Promise.all(pages.map(async page => [(await mining(page)).my_node_id, page] as const)))
-        // One that has just begun: most of its interval is left for the death of its winner.
+        // Wait for a height that has just started, so that most of the interval is left to kill its
+        // leader.
         let height = Infinity
         const line = await waitFor(
           'a height that another tab is first for',
@@ -205,7 +219,8 @@ describe('turns in a room of vision', () => {
         pages.splice(pages.indexOf(victim), 1)
         await waitForStatus(watcher, 'the height that it would have made', each => each.finalHeight >= line.next_height, CHAIN_MS)
         const made = await block(watcher, line.next_height)
-        // It may have been too late, the block was out already; or backup 1 was late, too. Then the next one.
+        // The leader may have proposed before it was killed, or the first backup may have been late
+        // too. In that case, try again.
         if (made.rank === 1) {
           seen = { height: line.next_height, dead: line.current_winner!, backup: line.backups[0]! }
           expect(made.proposer).toBe(line.backups[0])
@@ -217,7 +232,8 @@ describe('turns in a room of vision', () => {
           ({ in_pool }) => in_pool,
           CHAIN_MS
         )
-        // The dead one has its seat until its heartbeats are forgotten. With two of six dead there would be no quorum.
+        // A killed node stays a validator until its heartbeats expire. With two of six dead, there
+        // would be no quorum.
         const isWhole = ({ validators, present }: { validators: number; present: number }) => validators === TABS + 1 && present === validators
         if (seen === null) await waitForStatus(watcher, 'a set without the dead one', ({ quorum }) => isWhole(quorum), CHAIN_MS)
       }

@@ -3,12 +3,18 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { LongestFirst } from './support/longestFirst.mjs'
 
-/** Every wait has an end of its own and says what it waited for: these only end what hangs without one. */
+/**
+ * Every wait in a spec has its own timeout and description. This timeout only catches a hang that
+ * has neither.
+ */
 const LAST_RESORT_MS = 1_200_000
-/** A file waits for votes now and then; another one has its tabs at work meanwhile. More than two leave each other no time. */
+/**
+ * While one file waits for votes, another can use the CPU. More than two files would starve each
+ * other.
+ */
 const SIDE_BY_SIDE = Math.min(2, availableParallelism())
 
-/** Real Chromium against the built page and the real server. */
+/** Runs the specs in real Chromium against the built page and the real server. */
 export default defineConfig({
   root: fileURLToPath(new URL('..', import.meta.url)),
   test: {
@@ -17,7 +23,7 @@ export default defineConfig({
     environment: 'node',
     globalSetup: ['e2e/support/setup.ts'],
     pool: 'forks',
-    // Files that one process runs share its browser.
+    // Files that run in the same process share one browser.
     isolate: false,
     maxWorkers: SIDE_BY_SIDE,
     fileParallelism: SIDE_BY_SIDE > 1,

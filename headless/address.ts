@@ -1,28 +1,31 @@
-/** Under which address a client reached us: what a tab dials to get to the relay. */
+/**
+ * Determines the address at which a client reached this server, and from it the relay address that
+ * the client should dial.
+ */
 import { isIP } from 'node:net'
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { isOwnAddress } from '../src/platform/headless/ownAddress'
 
-/** A DNS name has at most 253 characters, an IPv6 address fewer. */
+/** A DNS name has at most 253 characters, and an IPv6 address has fewer. */
 const MAX_HOST_LENGTH = 253
 const DNS_NAME = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*\.?$/i
 
-/** Where a request was sent to. */
+/** The address to which the client sent its request. */
 export interface RequestedAddress {
   /** DNS name or IP address, without brackets. */
   host: string
   port: number
-  /** A proxy in front speaks TLS. */
+  /** True if the client connected through a TLS proxy. */
   secure: boolean
 }
 
 /**
- * Reads Host (and what a TLS proxy adds), which anybody can write anything into: the answer goes back to whoever wrote it, and holds
- * nothing but a well-formed name or IP address and a port.
- * @returns null when it is not well-formed
+ * Parses the Host and X-Forwarded-Proto headers. Both are untrusted, which is safe because the
+ * result goes back only to the client that sent them and contains only a well-formed host and port.
+ * @returns null if the Host header is malformed
  */
 export function requestedAddress(headers: IncomingHttpHeaders): RequestedAddress | null {
-  // Each proxy adds its own: the first is what the visitor spoke.
+  // Each proxy appends an entry, so the first one is the protocol that the client used.
   const secure = /^\s*https\s*(?:,|$)/i.test(String(headers['x-forwarded-proto'] ?? ''))
   const match = /^(?:\[([0-9a-f:.]+)\]|([^[\]:]+))(?::(\d{1,5}))?$/i.exec(headers.host ?? '')
   const host = match?.[1] ?? match?.[2] ?? ''
@@ -43,7 +46,9 @@ export function isLocalClient({ socket, headers }: IncomingMessage): boolean {
   return [socket.remoteAddress ?? '', ...hosts].every(isOwnAddress)
 }
 
-/** What a tab dials, e.g. `/dns4/class.example/tcp/443/tls/ws/p2p/12D3Koo…`. */
+/**
+ * Builds the multiaddr that a tab dials, e.g. `/dns4/class.example/tcp/443/tls/ws/p2p/12D3Koo…`.
+ */
 export function relayMultiaddr({ host, port, secure }: RequestedAddress, peerId: string): string {
   const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
   return `/${kind}/${host}/tcp/${port}${secure ? '/tls' : ''}/ws/p2p/${peerId}`

@@ -18,8 +18,8 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 const read = (args: string[], env = {}) => readAgentOptions(args, env, '/home/ada')
 const at = (name: string) => join(folder, name)
 
-describe('the files of an agent', () => {
-  it('say who it is and what it does; its data are a folder of its own', async () => {
+describe('readAgentOptions', () => {
+  it('reads the name and program from the files, and names the data folder after them', async () => {
     expect(await read([at('poet.toml'), at('poet.js')])).toEqual({
       join: 'http://127.0.0.1:8080',
       name: 'Poet',
@@ -40,16 +40,16 @@ describe('the files of an agent', () => {
     [['a.toml', 'b.toml'], /"b.toml" is one file too many/],
     [['nowhere.toml'], /nowhere.toml cannot be read \(ENOENT\)/],
     [['--prot'], /--prot.*quorumble agent --help/]
-  ])('refuse %j in one sentence', async (args, message) => {
+  ])('rejects the arguments %j with a helpful message', async (args, message) => {
     await expect(read(args)).rejects.toThrow(message)
   })
 
-  it('are read as Windows saves them; an old code page is named, not guessed', async () => {
+  it('reads UTF-16 files saved by Windows, and rejects a legacy code page instead of guessing', async () => {
     expect(await read([at('BARD.TOML.txt')])).toMatchObject({ name: 'Zoë', dataDirectory: join('/home/ada', 'agents', 'BARD') })
     await expect(read([at('ansi.toml')])).rejects.toThrow(/ansi.toml is saved in an old encoding.*UTF-8/)
   })
 
-  it('name the line that is wrong', async () => {
+  it('reports the line number of an invalid setting', async () => {
     await expect(read([at('bad.toml')])).rejects.toThrow(/bad.toml, line 2: /)
   })
 })

@@ -1,4 +1,7 @@
-/** `quorumble agent`: an agent without a browser, run from its file. */
+/**
+ * The `quorumble agent` command, which runs an agent from its TOML and script files without a
+ * browser.
+ */
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { parseConfig } from '../src/agent/config/toml'
@@ -7,7 +10,7 @@ import { settingsIn, StartError } from './options'
 import { openPeer } from './peer'
 import { textOf } from './textFile'
 
-/** Windows hides the last ending of a name, and its editor adds one of its own. */
+/** Accepts a trailing `.txt`, because Notepad appends it and Windows hides it from the user. */
 const TOML_FILE = /\.toml(?:\.txt)?$/i
 const SCRIPT_FILE = /\.m?js(?:\.txt)?$/i
 
@@ -28,9 +31,10 @@ export interface AgentOptions {
 }
 
 /**
- * @param home the folder of this user's data
- * @returns null when --help was asked for
- * @throws StartError
+ * Parses the command line and reads the agent's files.
+ * @param home the user's Quorumble data folder
+ * @returns null if --help was given
+ * @throws StartError if an option or a file is invalid
  */
 export async function readAgentOptions(args: readonly string[], env: Readonly<Record<string, string | undefined>>, home: string): Promise<AgentOptions | null> {
   const { values, positionals } = readArgs(args)
@@ -65,7 +69,7 @@ function readArgs(args: readonly string[]) {
   }
 }
 
-/** Joins, and tells what happens until `stop` is called. */
+/** Joins the room and logs the node's events until `stop` is called. */
 export async function runAgent({ dataDirectory, ...options }: AgentOptions): Promise<{ stop(): Promise<void> }> {
   const { node, stop } = await openPeer({ ...options, dataDirectory })
   const { name, networkId } = node.status()

@@ -1,4 +1,6 @@
-/** What the thread of a person's script runs: the interpreter, and nothing that it could reach beside it. */
+/**
+ * Runs a user's agent script in a worker thread that exposes nothing but the sandboxed interpreter.
+ */
 import { parentPort } from 'node:worker_threads'
 import { serveSandbox } from '../src/platform/sandbox/serve'
 import type { SandboxJob } from '../src/platform/sandbox/serve'

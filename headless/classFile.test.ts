@@ -7,7 +7,7 @@ import { ClassFile } from './classFile'
 
 const note = taughtAt => ({ taughtAt, class: { networkId: 'ab', members: [['cd', { chosen: 'Anna', called: null, isRemoved: false, option: 1 }]] } })
 
-describe('the file of a class', () => {
+describe('ClassFile', () => {
   let folder
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), 'quorumble-class-'))
@@ -15,7 +15,7 @@ describe('the file of a class', () => {
   afterEach(() => rm(folder, { recursive: true, force: true }))
   const path = () => join(folder, 'class.json')
 
-  it('gives the next server what was written last, and leaves nothing else behind', async () => {
+  it('returns the last written state after a restart, and leaves no temporary file', async () => {
     const file = new ClassFile(folder)
     expect(file.read()).toBeNull()
     for (const at of [1, 2, 3]) file.write(note(at))
@@ -27,7 +27,7 @@ describe('the file of a class', () => {
     ['is cut short', text => text.slice(0, -9)],
     ['has a form that is not known here', text => text.replace('"version":1', '"version":99')],
     ['is no object', () => 'null']
-  ])('is as good as none when it %s', async (_, spoil) => {
+  ])('ignores a file that %s', async (_, spoil) => {
     new ClassFile(folder).write(note(1))
     await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), patience(5000))
     await writeFile(path(), spoil(await readFile(path(), 'utf8')))

@@ -1,4 +1,7 @@
-/** What a class is, in the data folder: a server that is started anew in the middle of a lesson goes on with it. */
+/**
+ * Persists the class state in the data folder, so that a server restarted during a lesson can
+ * resume the class.
+ */
 import { readFileSync } from 'node:fs'
 import { rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -16,7 +16,7 @@ const server = signerAt(1)
 let front, service, node, rests, next, note
 let base = ''
 let now = 1_000_000
-/** The server, or the same one started anew. */
+/** Starts the class service. Calling it again simulates a server restart. */
 function start() {
   const hands = { signer: server, rest: on => rests.push(on), submit: async () => ({ ok: false, code: 'no', message: 'Not now.' }) }
   service = new ClassService({
@@ -61,7 +61,7 @@ function words(signer, at = now, networkId = fakeStatus.networkId, name) {
 }
 
 describe('/api/class', () => {
-  it('there is none until a wall or the teacher asks for one', async () => {
+  it('has no class until the projector or the teacher requests one', async () => {
     expect(await get()).toEqual({ now, board: null, wish: null })
     expect(await post(words(signerAt(5)))).toMatchObject({ status: 409, code: 'no-class' })
     const { board } = await get('?wall')
@@ -69,7 +69,7 @@ describe('/api/class', () => {
     expect((await get(`?since=${board.serial}`)).board).toBeNull()
   })
 
-  it('nobody directs it but by the printed address', async () => {
+  it('accepts teacher commands only with the teacher secret', async () => {
     const split = { kind: 'begin', name: 'pause' }
     for (const teacher of ['', 'a'.repeat(21), 'b'.repeat(22), null, 7, { length: 22 }])
       expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
@@ -80,7 +80,7 @@ describe('/api/class', () => {
     expect(rests).toEqual([true, false])
   })
 
-  it('a student is known by a signature, once, and then by a token', async () => {
+  it('authenticates a student once by signature and afterwards by token', async () => {
     await get('?wall')
     const ada = signerAt(5)
     const refused = [
@@ -95,12 +95,12 @@ describe('/api/class', () => {
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
     expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
-    // Whatever else it tells: a report that is none is no report.
+    // A malformed report is ignored and does not fail the request.
     for (const report of [7, null, { finalHeight: 'x', blocks: [] }, { finalHeight: 3, blocks: [null, 7, { height: 3, hash: 'zz', maker: 'zz', final: 1 }] }])
       expect(await post({ token, since: 0, report })).toMatchObject({ status: 200 })
   })
 
-  it('a wish of the class is signed by the server, for this room alone', async () => {
+  it('signs class commands with the server key, for this room only', async () => {
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     const { wish } = await get()
     const [publicKey, signature] = [wish.publicKey, wish.signature].map(hex => Uint8Array.from(Buffer.from(hex, 'hex')))
@@ -109,7 +109,7 @@ describe('/api/class', () => {
     expect(JSON.parse(wish.text)).toMatchObject({ pause: true, networkId: fakeStatus.networkId })
   })
 
-  it('what is no JSON, too long, or refused by the room has a reason', async () => {
+  it('returns a reason for malformed JSON, an oversized body and a command that the room rejects', async () => {
     expect(await post('{')).toMatchObject({ status: 400, code: 'malformed' })
     expect(await post('[]')).toMatchObject({ status: 400, code: 'malformed' })
     expect(await post(JSON.stringify({ token: 'x'.repeat(40_000) }))).toMatchObject({ status: 413, code: 'body-too-large' })
@@ -117,7 +117,7 @@ describe('/api/class', () => {
     expect(await post({ teacher: SECRET, do: { kind: 'begin', name: 'split' } })).toMatchObject({ status: 409, message: 'Two of the class have to be here.' })
   })
 
-  it('a wish or a word of another kind is refused, and stops nothing', async () => {
+  it('rejects malformed commands and ignores malformed student fields without disturbing the class', async () => {
     const greeted = await (await get('?wall'), post(words(signerAt(5))))
     const wishes = [null, 7, [], {}, { kind: 'begin' }, { kind: 'begin', name: 'toString' }, { kind: 'ask', text: 'x', options: 3 }, { kind: 'rename', who: 3 }]
     for (const wish of wishes) {
@@ -130,7 +130,7 @@ describe('/api/class', () => {
     expect((await get()).board).toMatchObject({ experiment: null, question: null, pupils: [{ state: 'here' }] })
   })
 
-  it('a server that is started anew in the middle of an experiment goes on with its class, and the room goes back to normal', async () => {
+  it('resumes the class after a restart during an experiment, and returns the room to normal', async () => {
     const teach = wish => post({ teacher: SECRET, do: wish })
     await get('?wall')
     const [ada, ben, eve] = [5, 6, 7].map(signerAt)
@@ -151,7 +151,7 @@ describe('/api/class', () => {
     service.end()
     start()
     now += 5000
-    // A student speaks first: neither the wall nor the teacher has come back yet.
+    // A student sends the first request, before the projector or the teacher has reconnected.
     expect(await post({ token, since: before.serial })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     const after = (await post(words(ada))).board
     expect(after.serial, 'no page takes it for the one that it has').toBeGreaterThan(before.serial)
@@ -172,7 +172,7 @@ describe('/api/class', () => {
     expect((await get()).board, 'that was yesterday').toBeNull()
   })
 
-  it('an experiment ends in its time though the teacher’s device is gone, and can be ended from another one', async () => {
+  it('times out an experiment while the teacher is offline, and lets the teacher end one from another device', async () => {
     await get('?wall')
     const { token } = await post(words(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
@@ -186,7 +186,7 @@ describe('/api/class', () => {
     expect(rests).toEqual([true, false, true, false])
   })
 
-  it('the next class begins in a new room', async () => {
+  it('starts a new room for the next class', async () => {
     await post({ teacher: SECRET, do: { kind: 'next' } })
     expect(next).toBe(1)
   })

@@ -1,4 +1,7 @@
-/** `/api/class`: what walls, students and the teacher say to the class of this server. */
+/**
+ * Serves `/api/class`, through which the projector, the students and the teacher communicate with
+ * this server's class.
+ */
 import { randomBytes, randomInt } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { ClassCall } from '../src/bridge/classroom'
@@ -10,7 +13,10 @@ import { requestBody } from './requestBody'
 import { sendJson } from './responses'
 import { isTeacher } from './teacherKey'
 
-/** Nobody guesses the word by which a page is known. */
+/**
+ * Length of the session token that identifies a student's page. It is long enough to be
+ * unguessable.
+ */
 const TOKEN_BYTES = 16
 
 export type ServiceInit = Pick<ClassInit, 'address' | 'file' | 'hands' | 'next' | 'node' | 'now'> & {
@@ -34,7 +40,7 @@ export class ClassService {
     })
   }
 
-  /** Whether the node stands still because the class wants it to. */
+  /** Whether a class experiment has deliberately suspended the server's node. */
   get isResting(): boolean {
     return this.#host.isResting
   }
@@ -53,12 +59,16 @@ export class ClassService {
   async answer(request: IncomingMessage, response: ServerResponse, path: string, node: HeadlessNode): Promise<void> {
     const call = await callOf(request, path)
     const { body, status } = call === null ? TOO_LONG : await this.#host.answer(call, node)
-    // What was not read to its end would be taken for the next request.
+    // Close the connection after an oversized body, or its unread part would be parsed as the next
+    // request.
     sendJson(request, response, status, body, call === null ? { connection: 'close' } : {})
   }
 }
 
-/** Null: it is too long. */
+/**
+ * Converts an HTTP request into a call to the class host.
+ * @returns null if the body is too long
+ */
 async function callOf(request: IncomingMessage, path: string): Promise<ClassCall | null> {
   const asked = new URLSearchParams(request.url!.split('?')[1])
   if (path !== CLASS_PATH) return { ask: 'past', after: Number(asked.get('after') ?? 0) }

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The installed command `quorumble`: without a command of its own it is the server, and takes what `npm start` takes. */
+/**
+ * Entry point of the installed `quorumble` command. Without a subcommand it runs the server and
+ * accepts the same options as `npm start`.
+ */
 import '../src/platform/headless/polyfills'
 import { StartError } from './options'
 import { inOneSentence, onEnd, run } from './run'
@@ -42,7 +45,7 @@ async function miner(): Promise<void> {
 }
 
 async function simulator(): Promise<void> {
-  // It reads its own command line.
+  // The simulator parses `process.argv` itself, so remove the subcommand.
   process.argv.splice(2, 1)
   await import('../src/sim/cli')
 }

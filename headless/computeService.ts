@@ -1,4 +1,7 @@
-/** What the server's compute thread runs: judges signatures, one answer per question, in their order. */
+/**
+ * Runs in the server's compute thread: verifies batches of signatures and replies once per batch,
+ * in order.
+ */
 import { parentPort } from 'node:worker_threads'
 import { packVerdicts, unpackChecks } from '../src/core/crypto/checkBatch'
 import { VerificationCache } from '../src/core/crypto/verificationCache'

@@ -13,7 +13,7 @@ import { nodeThread } from '../src/platform/headless/nodeThread'
 
 const signers = [1, 2, 3].map(number => createSigner(new Uint8Array(32).fill(number)))
 
-/** Signatures of messages of many lengths; every third one is of another message. */
+/** Creates signature checks for messages of different lengths. Every third signature is invalid. */
 function checks(count: number): { checks: SignatureCheck[]; verdicts: boolean[] } {
   const made = Array.from({ length: count }, (_, i) => {
     const { publicKey, sign } = signers[i % signers.length]!
@@ -24,7 +24,7 @@ function checks(count: number): { checks: SignatureCheck[]; verdicts: boolean[] 
   return { checks: made.map(({ check }) => check), verdicts: made.map(({ verdict }) => verdict) }
 }
 
-/** Judges by the rule, here, and counts how often it was asked. */
+/** Creates a verifier that runs on this thread and counts the signatures that it is given. */
 function counted(cache: VerificationCache): { verifier: AsyncVerifier; asked: () => number } {
   const fast = createNodeFast()
   const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
@@ -40,19 +40,19 @@ function counted(cache: VerificationCache): { verifier: AsyncVerifier; asked: ()
   }
 }
 
-describe('checks on their way to another thread', () => {
-  it('come out as they went in', () => {
+describe('packChecks and unpackChecks', () => {
+  it('round-trip a list of signature checks', () => {
     const { checks: list } = checks(40)
     expect(unpackChecks(packChecks(list))).toEqual(list)
     expect(unpackChecks(packChecks([]))).toEqual([])
   })
 })
 
-describe('the compute thread of the server (T031)', () => {
+describe('server compute thread', () => {
   let thread: ComputeThread | null = null
   afterEach(() => thread?.end())
 
-  it('gives the verdicts of the rule, batch by batch in their order, and the cache keeps them', async () => {
+  it('returns the correct verdicts for each batch in order, and caches them', async () => {
     thread = availableParallelism() < 2 ? null : createComputeThread(nodeThread(new URL('./computeEntry.mjs', import.meta.url)), true)
     const elsewhere = thread ?? { judge: () => Promise.reject(new Error('one processor')) }
     const cache = new VerificationCache()
@@ -69,10 +69,10 @@ describe('the compute thread of the server (T031)', () => {
   })
 })
 
-describe('whoever has much to verify', () => {
+describe('offloading verifier', () => {
   const silent = { post: () => undefined, end: () => undefined }
 
-  it('judges few signatures on the spot', async () => {
+  it('verifies a small batch on the calling thread', async () => {
     const cache = new VerificationCache()
     const elsewhere: BatchJudge = { judge: () => Promise.reject(new Error('not for so few')) }
     const { verifier: here, asked } = counted(cache)
@@ -81,7 +81,7 @@ describe('whoever has much to verify', () => {
     expect(asked()).toBe(5)
   })
 
-  it('does not stand still while the thread begins, and uses it from then on', async () => {
+  it('verifies locally while the thread starts, and offloads once it is ready', async () => {
     let up = (): void => undefined
     const elsewhere = createComputeThread(events => {
       up = () => events.answered(new Uint8Array())
@@ -107,7 +107,7 @@ describe('whoever has much to verify', () => {
         throw new Error('no workers in workers here')
       }
     ]
-  ])('judges all by itself when the thread %s, and does not ask it again', async (_, start) => {
+  ])('falls back to local verification permanently when the thread %s', async (_, start) => {
     let starts = 0
     const elsewhere = createComputeThread(events => {
       starts++

@@ -24,13 +24,13 @@ beforeEach(async () => {
 })
 afterEach(() => rm(root, { recursive: true, force: true }))
 
-describe('the page for a static host', () => {
-  it('comes into a new folder, without the notes of its build', async () => {
+describe('copyPage', () => {
+  it('copies the page into a new folder without the build manifest', async () => {
     expect(await copyPage(page(), site())).toContain(site())
     expect((await readdir(site(), { recursive: true })).sort()).toEqual(['assets', join('assets', '1.js'), 'index.html'])
   })
 
-  it('takes the place of a former one, whose parts stay for those who have it open', async () => {
+  it('replaces an earlier copy and keeps its assets for tabs that are still open', async () => {
     await copyPage(page(), site())
     await build(2)
     await copyPage(page(), site())
@@ -38,7 +38,7 @@ describe('the page for a static host', () => {
     expect((await readdir(join(site(), 'assets'))).sort()).toEqual(['1.js', '2.js'])
   })
 
-  it('leaves other files alone, and says so', async () => {
+  it('rejects a folder with unrelated files and leaves it untouched', async () => {
     await mkdir(site())
     await writeFile(join(site(), 'index.html'), '<title>My diary</title>')
     await expect(copyPage(page(), site())).rejects.toThrow(/holds other files.*new folder/)

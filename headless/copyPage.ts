@@ -1,15 +1,17 @@
-/** `quorumble page <folder>`: the page for a static host. */
+/** The `quorumble page <folder>` command, which copies the built page for static hosting. */
 import { cp, readdir, readFile, stat } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { StartError } from './options'
 
-/** What the page's own index says of itself. */
+/** Recognises the index.html of an earlier copy. */
 const OURS = /<title>Quorumble/
 
 /**
- * Adds and replaces, and removes nothing: whoever has a former page open goes on loading its parts.
- * @returns what was done, in a sentence
- * @throws StartError when the folder holds something else, or cannot be written
+ * Adds and overwrites files but never deletes any, so that tabs with an older version open can
+ * still load its assets.
+ * @returns a summary for the operator
+ * @throws StartError if the page is not built, or the folder holds unrelated files or is not
+ *   writable
  */
 export async function copyPage(from: string, to: string): Promise<string> {
   if (!(await stat(join(from, 'index.html')).catch(() => null))) throw new StartError('The page is not built. Run "npm run build".')
@@ -17,7 +19,7 @@ export async function copyPage(from: string, to: string): Promise<string> {
     const present = await readdir(to).catch((error: unknown) => ((error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)))
     const index = await readFile(join(to, 'index.html'), 'utf8').catch(() => '')
     if (present.length > 0 && !OURS.test(index)) throw new StartError(`${to} holds other files. Name a new folder, or an empty one.`)
-    // The build's own notes are nobody's business.
+    // Skip dotfiles, such as the build manifest, which should not be published.
     await cp(from, to, { recursive: true, filter: path => !/(^|[\\/])\./.test(relative(from, path)) })
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException

@@ -1,15 +1,21 @@
-/** Where the server's store is, and how rooms are set aside and reopened. */
+/** Defines the layout of the server's data folder, and sets rooms aside and reopens them. */
 import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { StartError } from './options'
 
-/** Beside the store's folder: what each key has promised, whatever becomes of the store (R6). */
+/**
+ * Holds each key's signing watermark. It is outside the store's folder so that it survives if the
+ * store is lost or replaced (R6).
+ */
 export const MARKS_FOLDER = 'promises'
 
 const STORE_FOLDER = 'node'
 const ASIDE_PREFIX = `${STORE_FOLDER}-until-`
 const AUTOMATIC_SUFFIX = '-auto'
-/** Rooms that the server keeps after setting them aside by itself, since visitors can cause that repeatedly. */
+/**
+ * Limits the rooms that the server retains after setting them aside automatically, since visitors
+ * can trigger that repeatedly.
+ */
 export const MAX_AUTOMATIC_ROOMS = 20
 
 export const storeDirectory = (dataDirectory: string): string => join(dataDirectory, STORE_FOLDER)
@@ -52,7 +58,7 @@ export async function pruneAutomaticRooms(dataDirectory: string): Promise<string
   return surplus.map(({ name }) => name)
 }
 
-/** Oldest first. */
+/** Lists the folder names of the rooms that were set aside, oldest first. */
 async function roomsSetAside(dataDirectory: string): Promise<string[]> {
   const names = await readdir(dataDirectory).catch(() => [])
   return names.filter(name => name.startsWith(ASIDE_PREFIX)).sort()

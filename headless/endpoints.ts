@@ -1,22 +1,25 @@
-/** What the server answers, for people: docs/API.md is made of this table, and a test asks each example of a real server. */
+/**
+ * Describes the HTTP endpoints. docs/API.md is generated from this table, and a test sends each
+ * example to a real server.
+ */
 import type { ListName } from '../src/bridge/views'
 
 export interface Endpoint {
   method: 'GET' | 'POST'
-  /** With its parameters in angle brackets. */
+  /** The path, with parameters in angle brackets. */
   path: string
-  /** What it is for, in sentences of Markdown. */
+  /** The purpose of the endpoint, in Markdown. */
   what: string
-  /** A request that a server answers some seconds after its first start. */
+  /** A request path that succeeds a few seconds after a server's first start. */
   example: string
 }
 
 export const LISTS: readonly ListName[] = ['peers', 'agents', 'memes', 'alliances', 'transactions']
 
-/** Where a signed transaction is handed in, and where a class speaks. */
+/** The path to which signed transactions are submitted. */
 const HAND_IN_PATH = '/api/transactions'
 export const CLASS_PATH = '/api/class'
-/** The addresses that take something. */
+/** The paths that accept POST requests. */
 export const POST_PATHS: readonly string[] = [HAND_IN_PATH, CLASS_PATH]
 
 export const ENDPOINTS: readonly Endpoint[] = [

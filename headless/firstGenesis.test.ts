@@ -12,13 +12,13 @@ const keys = [signerAt(1).publicKey, signerAt(2).publicKey]
 const wishes = { family: null, blockIntervalMs: null, authority: null, leakAfter: null }
 const unique = { time: 1_767_225_600_000, salt: new Uint8Array(32) }
 
-describe('the first genesis of a server', () => {
+describe('firstGenesis', () => {
   const authorities = [null, keys[0]!, keys[1]!]
   const cases = MEMBERSHIP_NAMES.flatMap(membership =>
     authorities.map(authority => ({ membership, authority, who: authority === null ? 'the server' : 'somebody else' }))
   )
 
-  it.each(cases)('lets the server alone decide at first: $membership, ruled by $who', ({ membership, authority }) => {
+  it.each(cases)('makes the server the only validator with $membership membership and $who as the authority', ({ membership, authority }) => {
     for (const server of keys.filter(key => key !== authority)) {
       const genesis = firstGenesis({ publicKey: server, name: 'Server' }, { ...wishes, membership, authority: authority && toHex(authority) }, unique)
       expect(decodeGenesis(encode(Genesis, genesis)).ok).toBe(true)
@@ -29,7 +29,7 @@ describe('the first genesis of a server', () => {
     }
   })
 
-  it('a room with one block each midnight begins at the last one, so that it has its first block at the next', () => {
+  it('dates a daily room to the previous midnight, so that its first block is due at the next one', () => {
     const family = { name: 'midnight', mode: null, parameters: { daily: 1 } }
     const at = (time: number) => {
       const options = { ...wishes, family, blockIntervalMs: 86_400_000, membership: 'open' as const, carriesOn: true }
@@ -39,7 +39,7 @@ describe('the first genesis of a server', () => {
     expect(at(Date.UTC(2026, 4, 8))).toBe('2026-05-08T00:00:00.000Z')
   })
 
-  it('refuses an authority that no signature can speak for, before anything is stored', () => {
+  it('rejects an authority key that cannot produce valid signatures', () => {
     const open = (): Genesis =>
       firstGenesis({ publicKey: keys[0]!, name: 'Server' }, { ...wishes, membership: 'open', authority: '01'.padEnd(64, '0') }, unique)
     expect(open).toThrow(StartError)

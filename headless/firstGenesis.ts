@@ -1,4 +1,7 @@
-/** The network that a server opens at its first start, with itself as the one who can vote. */
+/**
+ * Builds the genesis of the network that a server creates on its first start, with the server as
+ * the only validator.
+ */
 import { fromHex } from '../src/core/bytes'
 import { MEMBERSHIP_INVITED, MEMBERSHIP_OPEN, MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../src/core/consensus/validatorSet'
 import { DAY_MS } from '../src/core/families/midnight/parameters'
@@ -13,16 +16,23 @@ import type { Membership, ServerOptions } from './options'
 
 const NETWORK_NAME = 'Quorumble'
 
-/** The least deposit that votes. */
+/** The smallest deposit that carries voting power. */
 const FOUNDER_DEPOSIT = TIERS.find(({ votingPower }) => votingPower > 0)!.deposit
-/** Where deposits decide, ten blocks of one's own make a vote: with the usual reward the founder would decide alone for hours. Families that pay from a pool do so by their own rule. */
+/**
+ * The block reward under stake membership: ten blocks earn one voting deposit. With the default
+ * reward, the founder would be the only validator for hours. Families that pay from a pool apply
+ * their own rule.
+ */
 const STAKE_REWARD = FOUNDER_DEPOSIT / 10n
 
-/** What a genesis is made of. */
+/** The server options that determine the genesis. */
 type Wishes = Pick<ServerOptions, 'family' | 'blockIntervalMs' | 'membership' | 'authority' | 'leakAfter' | 'carriesOn'>
 type Admission = Pick<NetworkOptions, 'membership' | 'founders' | 'plots' | 'blockReward'>
 
-/** A founder must be able to vote from the first block on: what its membership asks for, it has. */
+/**
+ * Gives the founder whatever each membership kind requires, so that it can vote from the first
+ * block.
+ */
 const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admission> = {
   open: founder => ({ membership: MEMBERSHIP_OPEN, founders: [founder] }),
   invited: founder => ({ membership: MEMBERSHIP_INVITED, founders: [founder] }),
@@ -31,9 +41,13 @@ const ADMISSIONS: Record<Membership, (founder: Founder, rules: number) => Admiss
 }
 
 /**
- * The server is the only founder. An authority with another key registers when its tab comes: as a second founder it could be the senior, and until it came nothing would be final.
- * @param founder the server @param unique genesis time, ms since 1970, and 32 random bytes
- * @throws StartError for what no network can be: an unknown family, an authority that is no key
+ * Builds a genesis with the server as its only founder. An authority with a different key registers
+ * later, when its tab connects. As a second founder it could become the senior validator, and then
+ * no block would be final until it connected.
+ * @param founder the server's agent
+ * @param unique the genesis time (Unix ms) and 32 random bytes of salt
+ * @throws StartError if the options are invalid, such as an unknown family or an invalid authority
+ *   key
  */
 export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<NetworkOptions, 'time' | 'salt'>): Genesis {
   const { authority, carriesOn, leakAfter, membership } = options
@@ -43,7 +57,8 @@ export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<Net
     createGenesis({
       name: NETWORK_NAME,
       ...unique,
-      // The first block is a whole interval younger than the genesis: only a room that begins at midnight has its first one at the next.
+      // The first block follows the genesis by one full interval. For a daily room to produce it at
+      // the next midnight, the genesis must be dated to the previous one.
       time: options.family?.parameters.daily === 1 ? unique.time - (unique.time % DAY_MS) : unique.time,
       config: firstConfig(options),
       ...ADMISSIONS[membership ?? 'open'](founder, age.schemaVersion),
@@ -55,7 +70,7 @@ export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<Net
   return checked.value
 }
 
-/** @throws StartError for a family or mode that does not exist */
+/** @throws StartError if the family or mode is unknown, or its parameters are invalid */
 export function firstConfig({ family, blockIntervalMs }: Pick<ServerOptions, 'family' | 'blockIntervalMs'>): ChainConfig {
   const pace = blockIntervalMs === null ? {} : { blockIntervalMs }
   if (family === null) return { ...playgroundConfig(), ...pace }

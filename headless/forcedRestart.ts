@@ -1,4 +1,7 @@
-/** `--re-anchor`: forces one restart once the room is paused, and reports whether the chain continues. */
+/**
+ * `--re-anchor`: forces one restart once the room is paused, and reports whether the chain
+ * continues.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Status } from '../src/bridge/views'
 import type { ClassHands } from '../src/node/classroom/classHost'
@@ -7,12 +10,18 @@ import type { HeadlessNode } from './node'
 
 /** How often the node's status is read. */
 const POLL_MS = 250
-/** A room whose final height has risen this often is running. Catching up can explain fewer steps. */
+/**
+ * The room counts as running once its final height has risen this many times. Fewer increases could
+ * be the node catching up.
+ */
 const RUNNING_STEPS = 3
 /** Long enough for peers to reconnect and for several proposers to miss their slots. */
 const SETTLE_MS = 60_000
 
-/** A restored key does not vote at heights where it may have signed, so a checkpoint alone would not help. */
+/**
+ * Lets a restored key vote again at heights where it may already have signed. Otherwise it stays
+ * silent there, and a recovery checkpoint alone would not restart the chain.
+ */
 export async function reopenClosedHeights(store: NodeStore): Promise<void> {
   const [closedUpTo, stored] = [await store.closedUpTo(), await store.load()]
   if (stored === null || closedUpTo <= stored.final.height) return
@@ -23,7 +32,10 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
   )
 }
 
-/** @returns the outcome for the operator; rejects when `signal` aborts */
+/**
+ * Waits for the room to pause, then submits one recovery checkpoint. Rejects if `signal` aborts.
+ * @returns a description of the outcome for the operator
+ */
 export async function forceRestart(node: Pick<HeadlessNode, 'status'>, submit: ClassHands['submit'], signal: AbortSignal): Promise<string> {
   const poll = async (): Promise<Status> => {
     await sleep(POLL_MS, null, { signal })

@@ -46,7 +46,7 @@ interface Answer {
   body: Buffer
 }
 
-/** `fetch` would tidy up paths like `/../`; a client that means harm does not. */
+/** Sends the path unchanged, as an attacker would. `fetch` would normalise paths such as `/../`. */
 function ask(path: string, options: { method?: string; headers?: Record<string, string>; body?: string } = {}): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const request = httpRequest({ host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers: options.headers ?? {} }, response => {
@@ -59,8 +59,8 @@ function ask(path: string, options: { method?: string; headers?: Record<string, 
   })
 }
 
-describe('front server: the page', () => {
-  it('is served at / with the security headers', async () => {
+describe('FrontServer: static files', () => {
+  it('serves the page at / with the security headers', async () => {
     const { status, headers, body } = await ask('/')
     expect(status).toBe(200)
     expect(body.toString()).toContain('Quorumble')
@@ -79,13 +79,13 @@ describe('front server: the page', () => {
   it.each([
     ['/assets/index-B2xYz_9a.js', 'text/javascript; charset=utf-8'],
     ['/assets/core-Qwertz12.wasm', 'application/wasm']
-  ])('serves %s with its type, for ever', async (path, type) => {
+  ])('serves %s with its content type and an immutable cache header', async (path, type) => {
     const { headers } = await ask(path)
     expect(headers['content-type']).toBe(type)
     expect(headers['cache-control']).toBe('public, max-age=31536000, immutable')
   })
 
-  it('compresses for those who can read it', async () => {
+  it('compresses with gzip only if the client accepts it', async () => {
     const packed = await ask('/assets/index-B2xYz_9a.js', { headers: { 'accept-encoding': 'br, gzip;q=0.8' } })
     expect(packed.headers['content-encoding']).toBe('gzip')
     expect(packed.body.length).toBeLessThan(SCRIPT.length / 5)
@@ -97,7 +97,7 @@ describe('front server: the page', () => {
     expect(plain.headers.vary).toBe('accept-encoding')
   })
 
-  it('answers 304 to those who have it', async () => {
+  it('returns 304 when the ETag matches', async () => {
     const { headers } = await ask('/')
     const again = await ask('/', { headers: { 'if-none-match': `"other", ${headers.etag}` } })
     expect(again.status).toBe(304)
@@ -126,7 +126,7 @@ describe('front server: the page', () => {
     '/assets',
     '/assets/',
     '/index.html%00'
-  ])('gives nothing away at %s', async path => {
+  ])('returns 404 and leaks no file for %s', async path => {
     const { status, headers, body } = await ask(path)
     expect(status).toBe(404)
     expect(headers['content-type']).toBe('text/html; charset=utf-8')
@@ -134,28 +134,28 @@ describe('front server: the page', () => {
   })
 })
 
-describe('front server: limits', () => {
-  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'PATCH'])('refuses %s by a typed error', async method => {
+describe('FrontServer: limits and errors', () => {
+  it.each(['POST', 'PUT', 'DELETE', 'OPTIONS', 'PATCH'])('rejects %s with a 405 JSON error', async method => {
     const { status, headers, body } = await ask('/', { method })
     expect(status).toBe(405)
     expect(headers.allow).toBe('GET, HEAD')
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'method-not-allowed', message: expect.any(String) })
   })
 
-  it('refuses a body, a long address and a long head', async () => {
+  it('rejects a GET body, an overlong URL and oversized headers', async () => {
     expect((await ask('/', { headers: { 'content-length': '5' }, body: 'hello' })).status).toBe(413)
     expect((await ask(`/${'a'.repeat(3000)}`)).status).toBe(414)
     expect((await ask('/', { headers: { 'x-long': 'a'.repeat(20_000) } })).status).toBe(431)
   })
 
-  it('survives a bug in a handler and says whose fault it is', async () => {
+  it('returns 500 when a handler throws, and keeps serving', async () => {
     const { status, body } = await ask('/throws')
     expect(status).toBe(500)
     expect(JSON.parse(body.toString())).toMatchObject({ code: 'internal' })
     expect((await ask('/')).status).toBe(200)
   })
 
-  it('tells in one sentence that its port is taken', async () => {
+  it('throws a helpful StartError when the port is taken or the host is not local', async () => {
     const other = createServer()
     await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve))
     const taken = (other.address() as AddressInfo).port
@@ -166,7 +166,7 @@ describe('front server: limits', () => {
     await new Promise(resolve => other.close(resolve))
   })
 
-  it('says how to build when there is no page', async () => {
+  it('explains how to build the page when it is missing', async () => {
     const bare = new FrontServer({ files: await loadStaticFiles(join(root, 'nothing')), handler: async () => false, gate: new RelayGate(() => null) })
     const barePort = await bare.listen('127.0.0.1', 0)
     const answer = await fetch(`http://127.0.0.1:${barePort}/`)
@@ -176,9 +176,9 @@ describe('front server: limits', () => {
   })
 })
 
-describe('front server: clients that do not read', () => {
-  it('lets go of one that takes nothing of its answer, and not of one that reads', async () => {
-    // More than the buffers of a connection hold.
+describe('FrontServer: slow clients', () => {
+  it('disconnects a client that stops reading its response, but not one that reads', async () => {
+    // The response must be larger than the socket buffers.
     const large = Buffer.alloc(64 * 1024 * 1024)
     const handler: ConstructorParameters<typeof FrontServer>[0]['handler'] = async (_, response) => {
       response.end(large)
@@ -192,7 +192,7 @@ describe('front server: clients that do not read', () => {
         socket.on('error', () => undefined)
         socket.on('data', () => undefined)
         if (!reads) socket.pause()
-        // A paused socket hears of the end when it reads again.
+        // A paused socket notices the disconnect only when it resumes reading.
         if (!reads) setTimeout(() => socket.resume(), 5000)
         socket.on('close', () => resolve(socket.bytesRead))
       })

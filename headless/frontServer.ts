@@ -1,4 +1,7 @@
-/** The one port: page, HTTP API and, by upgrade, the relay. */
+/**
+ * The HTTP server on the single public port. It serves the page and the API, and passes WebSocket
+ * upgrades to the relay.
+ */
 import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
@@ -8,32 +11,40 @@ import type { RelayGate } from './relayGate'
 import { sendError, sendFile, sendNotFoundPage } from './responses'
 import type { StaticFile } from './staticFiles'
 
-/** Longest path with query, characters: ours are short; a block's hash is 64. */
+/**
+ * Maximum length of the path and query, in characters. Valid URLs are far shorter: a block hash has
+ * 64.
+ */
 const MAX_URL_LENGTH = 2_048
-/** Of one request, bytes: browsers send a few hundred. */
+/** Maximum size of a request's headers. Browsers send a few hundred bytes. */
 const MAX_HEADER_BYTES = 16 * 1024
-/** Nothing that is read takes a body. */
+/** GET and HEAD requests must not have a body. */
 const MAX_BODY_BYTES = 0
-/** Time for the head of a request: who needs longer holds a socket for nothing. */
+/** Time allowed for sending the request headers, so that a slow client cannot tie up a socket. */
 const HEADERS_TIMEOUT_MS = 10_000
-/** For a whole request, milliseconds. */
+/** Time allowed for sending an entire request. */
 const REQUEST_TIMEOUT_MS = 30_000
-/** A client that takes nothing of its answer for so long, milliseconds, is gone. */
+/** A client that reads nothing of its response for this long is disconnected. */
 const SILENCE_MS = 30_000
-/** A page's next request within this many milliseconds uses the same socket. */
+/** How long an idle connection stays open for the page's next request. */
 const KEEP_ALIVE_MS = 5_000
-/** TCP connections at once, relayed sockets included: those, and as many that fetch the page. */
+/**
+ * Maximum concurrent TCP connections: enough for all relay sockets and as many HTTP clients again.
+ */
 const MAX_CONNECTIONS = 2_048
 
-/** Answers what is not a file. @returns false when the path is none of its own */
+/**
+ * Handles requests that are not for static files.
+ * @returns false if the handler does not serve this path
+ */
 export type Handler = (request: IncomingMessage, response: ServerResponse, path: string) => Promise<boolean>
 
 export interface FrontServerInit {
   files: ReadonlyMap<string, StaticFile>
-  /** API, metrics, health. */
+  /** Serves the API, the metrics and the health check. */
   handler: Handler
   gate: RelayGate
-  /** Left out: SILENCE_MS. */
+  /** Defaults to `IDLE_TIMEOUT_MS`. */
   silenceMs?: number
 }
 
@@ -49,7 +60,7 @@ export class FrontServer {
       keepAliveTimeout: KEEP_ALIVE_MS
     })
     this.server.maxConnections = MAX_CONNECTIONS
-    // Relayed sockets have a time of their own.
+    // The relay gate sets a separate timeout on relayed sockets.
     this.server.timeout = init.silenceMs ?? SILENCE_MS
     this.server.on('connection', (socket: Socket) => {
       this.sockets.add(socket)
@@ -62,9 +73,9 @@ export class FrontServer {
   }
 
   /**
-   * @param port 0 takes any that is free
-   * @returns the port
-   * @throws StartError when it cannot be had
+   * @param port 0 selects any free port
+   * @returns the bound port
+   * @throws StartError if the address cannot be bound
    */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
@@ -77,7 +88,7 @@ export class FrontServer {
     })
   }
 
-  /** Answers nothing more and ends every connection. */
+  /** Stops listening and closes all connections. */
   async close(): Promise<void> {
     this.init.gate.close()
     const closed = new Promise<void>(resolve => {
@@ -92,7 +103,8 @@ export class FrontServer {
     try {
       await this.route(request, response)
     } catch {
-      // A bug of ours; the client learns that it is not its fault, and the process goes on.
+      // An exception here is a server bug. Report it to the client as a 500 and keep the process
+      // running.
       if (response.headersSent) response.destroy()
       else sendError(request, response, 500, { code: 'internal', message: 'The server could not answer this request. Try again; if it stays, report it.' })
     }

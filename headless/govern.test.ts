@@ -22,7 +22,9 @@ afterEach(() => {
   log.mockReset()
 })
 
-/** What a server asks the room for when it is started again with these options. */
+/**
+ * Returns the transaction requests that a server submits when it is restarted with these options.
+ */
 async function askedWith(...options: string[]) {
   const asked: TransactionIntent[] = []
   const submit = async (intent: TransactionIntent) => ({ ok: true, value: asked.push(intent) })
@@ -31,18 +33,18 @@ async function askedWith(...options: string[]) {
   return asked
 }
 
-it('another family keeps the pace of the room, unless one is named', async () => {
+it('keeps the block interval on a family change unless --block-interval is given', async () => {
   expect(await askedWith('--family', 'vision')).toMatchObject([{ kind: 'configure', family: 'vision', blockIntervalMs: 10_000 }])
   expect(await askedWith('--family', 'vision', '--block-interval', '3000')).toMatchObject([{ family: 'vision', blockIntervalMs: 3000 }])
 })
 
-it('another pace for the family in force changes the pace alone, and the log says so', async () => {
+it('changes only the block interval when --family names the current family, and logs the change', async () => {
   const [asked] = await askedWith('--family', 'midnight', '--block-interval', '3000')
   expect(asked).toMatchObject({ family: 'midnight', mode: 'lowestHash', blockIntervalMs: 3000, parameters: { daily: 0 } })
   expect(log).toHaveBeenCalledWith('The rules of midnight change; status tells from which height on.')
 })
 
-it('nothing is asked for where all is as it was asked for', async () => {
+it('submits nothing when the room already has the requested settings', async () => {
   expect(await askedWith('--family', 'midnight')).toEqual([])
   expect(await askedWith('--family', 'midnight:lowestHash', '--block-interval', '10000')).toEqual([])
 })

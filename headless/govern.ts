@@ -1,13 +1,16 @@
-/** What the operator asked for beyond running: another family and guests. Tried until the chain lets it, told in the log. */
+/**
+ * Submits the governance transactions that the operator requested with `--family` and `--invite`,
+ * and logs the results.
+ */
 import type { TransactionIntent } from '../src/bridge/api'
 import type { NodeRuntime } from '../src/node/runtime'
 import { firstConfig } from './firstGenesis'
 import type { ServerOptions } from './options'
 
-/** How often the operator's wish is tried, ms. */
+/** How often to check whether the node is ready to submit the operator's transactions. */
 const GOVERN_EVERY_MS = 2000
 
-/** With what the log says of it: once it is taken, and before the reason when it is refused. */
+/** A transaction request with its log messages. The rejection message is followed by the reason. */
 interface OperatorWish {
   intent: TransactionIntent
   taken: string
@@ -23,7 +26,9 @@ export function governLater(node: NodeRuntime, options: ServerOptions): void {
   if (guests.length > 0) submitOnce(node, guests)
 }
 
-/** @returns null where the family that was asked for rules already, as it was asked for */
+/**
+ * @returns null if no family was requested, or the room already uses it with the requested settings
+ */
 function familyChange(node: NodeRuntime, options: ServerOptions): OperatorWish | null {
   const { family } = options
   if (family === null) return null
@@ -35,7 +40,7 @@ function familyChange(node: NodeRuntime, options: ServerOptions): OperatorWish |
     stays && isPace && (family.mode === null || family.mode === mode) && Object.entries(family.parameters).every(([name, value]) => inForce[name] === value)
   if (asItIs) return null
   const { slotMs } = firstConfig(options)
-  // Nobody has asked for another mode.
+  // Keep the current mode unless the operator named a mode or another family.
   const wanted = family.mode ?? (stays ? mode : null)
   return {
     intent: {

@@ -33,7 +33,9 @@ const get = async (path: string): Promise<{ status: number; body: Record<string,
   return { status: answer.status, body: (await answer.json()) as Record<string, unknown>, headers: answer.headers }
 }
 
-/** On a crowded machine the answer before may have taken so long that the server rests. */
+/**
+ * Retries on 429, because on a loaded machine the previous request may have triggered a cooldown.
+ */
 const witnessOf = (id: string) =>
   vi.waitFor(
     async () => {
@@ -46,7 +48,7 @@ const witnessOf = (id: string) =>
   )
 
 describe('GET /api', () => {
-  it('tells the status, to every origin', async () => {
+  it('returns the status and allows any origin', async () => {
     const { status, body, headers } = await get('/api/status')
     expect(status).toBe(200)
     expect(body).toEqual(fakeStatus)
@@ -54,7 +56,7 @@ describe('GET /api', () => {
     expect(headers.get('cache-control')).toBe('no-store')
   })
 
-  it('V073–V087: tells who may make the next block, and what became of own claims', async () => {
+  it('returns who may propose the next block and the outcomes of recent claims', async () => {
     const { body } = await get('/api/mining/status')
     expect(body).toEqual({ ...fakeMining, reason: fakeStatus.reason, reasonCode: 'eligible', candidates: fakeSlices.round?.candidates })
     const demanded = ['next_height', 'current_winner', 'backups', 'my_node_id', 'my_slot', 'eligible', 'sync_state', 'local_height', 'network_height']
@@ -75,13 +77,13 @@ describe('GET /api', () => {
     expect(fake.asked).toEqual([asked])
   })
 
-  it.each(['11', 'f'.repeat(64)])('answers 404 for block %s, which it does not have', async id => {
+  it.each(['11', 'f'.repeat(64)])('returns 404 for unknown block %s', async id => {
     const { status, body } = await get(`/api/blocks/${id}`)
     expect([status, body]).toEqual([404, { code: 'unknown-block', message: 'No such block here.' }])
   })
 
   it.each(['', 'abc', '-1', '1.5', '0x10', '9'.repeat(17), 'g'.repeat(64), 'd'.repeat(63), '%31', '1%20'])(
-    'answers 400 for block id "%s" and never asks the node',
+    'returns 400 for block id "%s" without querying the node',
     async id => {
       const { status, body } = await get(`/api/blocks/${id}`)
       expect([status, body.code]).toEqual([400, 'bad-block-id'])
@@ -89,7 +91,7 @@ describe('GET /api', () => {
     }
   )
 
-  it('hands out proofs as files, and says by a code why there is none (T045)', async () => {
+  it('returns proof files, or an error code when there is no proof', async () => {
     expect((await get('/api/proof/head')).body).toEqual({ format: 'quorumble-proof' })
     const unknown = await get(`/api/proof/agent/${'00'.repeat(32)}`)
     expect([unknown.status, unknown.body.code]).toEqual([404, 'unknown-agent'])
@@ -97,7 +99,7 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-subject'])
   })
 
-  it('checks blocks for visitors one at a time, and leaves the room time in between', async () => {
+  it('serves one witness request at a time and returns 429 while busy', async () => {
     const slow = new FakeNode()
     const { witness } = slow
     let go = (): void => undefined
@@ -118,13 +120,13 @@ describe('GET /api', () => {
     await vi.waitFor(async () => expect((await get('/api/witness/10')).status).toBe(200), { timeout: 20_000 })
   })
 
-  it('proves what it has itself, and asks nobody in the room for a visitor', async () => {
+  it('builds proofs from local data only, without querying peers', async () => {
     const asked = vi.spyOn(fake, 'prove')
     await get('/api/proof/balance/' + 'd'.repeat(64))
     expect(asked).toHaveBeenCalledWith(expect.any(String), false)
   })
 
-  it('hands out a block with its witness, and what came of running it without the state (T041)', async () => {
+  it('returns the witness of a block and the result of stateless verification', async () => {
     const found = await witnessOf('10')
     expect(found.status).toBe(200)
     expect(found.body).toEqual({ networkId: 'a'.repeat(64), check: fakeCheck, witness: '07ff' })
@@ -134,7 +136,7 @@ describe('GET /api', () => {
     expect([nonsense.status, nonsense.body.code]).toEqual([400, 'bad-block-id'])
   })
 
-  it('knows the newest block by name: the final one, and the one below it where a check needs its successor', async () => {
+  it('resolves "final" to the final block, or to its parent for a witness', async () => {
     const [block, witness] = [vi.spyOn(fake, 'block'), vi.spyOn(fake, 'witness')]
     await get('/api/blocks/final')
     await witnessOf('final')
@@ -152,18 +154,18 @@ describe('GET /api', () => {
     ['', 400, { code: 'bad-hex' }],
     ['{"a":1}', 400, { code: 'bad-hex' }],
     ['ab'.repeat(20_000), 413, { code: 'body-too-large' }]
-  ])('takes a transaction that was signed elsewhere, or says why not: %.12s', async (body, status, said) => {
+  ])('accepts a signed transaction or returns the reason for rejecting it: %.12s', async (body, status, said) => {
     const answer = await fetch(`${base}/api/transactions`, { method: 'POST', body })
     expect([answer.status, await answer.json()]).toEqual([status, expect.objectContaining(said)])
   })
 
-  it.each(['/api', '/api/', '/api/nothing', '/api/status/', '/api/blocks/1/2'])('answers 404 at %s', async path => {
+  it.each(['/api', '/api/', '/api/nothing', '/api/status/', '/api/blocks/1/2'])('returns 404 for %s', async path => {
     const { status, body, headers } = await get(path)
     expect([status, body.code]).toEqual([404, 'no-such-endpoint'])
     expect(headers.get('access-control-allow-origin')).toBe('*')
   })
 
-  it('answers 503 while the node starts', async () => {
+  it('returns 503 while the node starts', async () => {
     node = null
     const { status, body } = await get('/api/status')
     expect([status, body.code]).toEqual([503, 'starting'])
@@ -171,7 +173,7 @@ describe('GET /api', () => {
 })
 
 describe('GET /api/space', () => {
-  it('S092: tells of plots, and goes on telling whoever listens to events', async () => {
+  it('returns the plot status, and streams changes as server-sent events', async () => {
     expect((await get('/api/space')).body).toMatchObject({ counts: true, share: 0.25, answers: 2 })
     const listening = new AbortController()
     const answer = await fetch(`${base}/api/space`, { headers: { accept: 'text/event-stream' }, signal: listening.signal })
@@ -206,7 +208,7 @@ describe('GET /api/bootstrap', () => {
     [{ host: 'room.example', 'x-forwarded-proto': 'https' }, '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'],
     [{ host: 'room.example', 'x-forwarded-proto': 'HTTPS, http' }, '/dns4/room.example/tcp/443/tls/ws/p2p/12D3KooWFake'],
     [{ host: 'room.example', 'x-forwarded-proto': 'http,https' }, '/dns4/room.example/tcp/80/ws/p2p/12D3KooWFake']
-  ])('names the relay under the address the client used (%j)', async (headers, relay) => {
+  ])('builds the relay address from the host that the client used (%j)', async (headers, relay) => {
     expect(await bootstrap(headers)).toEqual({
       status: 200,
       body: { networkId: 'a'.repeat(64), genesis: '0102ff', relays: [relay], version: '0.1.0', rules: 4 }
@@ -214,7 +216,7 @@ describe('GET /api/bootstrap', () => {
   })
 
   it.each(['a/b', 'a b', '<script>', 'x:0', 'x:99999', '1.2.3', '::1', '[zz]', 'a..b', '-a', `${'a'.repeat(64)}.test`, 'a@b'])(
-    'refuses the Host "%s"',
+    'rejects the Host header "%s"',
     async host => {
       expect(await bootstrap({ host })).toMatchObject({ status: 400, body: { code: 'bad-host' } })
     }
@@ -222,12 +224,12 @@ describe('GET /api/bootstrap', () => {
 })
 
 describe('GET /healthz', () => {
-  it('is 200 while the node ticks', async () => {
+  it('returns 200 while the node ticks', async () => {
     now = MAX_TICK_AGE_MS
     expect(await get('/healthz')).toMatchObject({ status: 200, body: { ok: true, height: 12, finalHeight: 10 } })
   })
 
-  it('is 503 with the reason when it does not', async () => {
+  it('returns 503 with the reason when the node has stalled or is still starting', async () => {
     now = MAX_TICK_AGE_MS + 1
     expect(await get('/healthz')).toMatchObject({ status: 503, body: { code: 'stalled' } })
     node = null
@@ -236,7 +238,7 @@ describe('GET /healthz', () => {
 })
 
 describe('GET /metrics', () => {
-  it("shows the node's numbers as they are now, and the process's", async () => {
+  it('reports the current node metrics and the process metrics', async () => {
     const text = await (await fetch(`${base}/metrics`)).text()
     for (const line of [
       'quorumble_height 12',
@@ -257,7 +259,7 @@ describe('GET /metrics', () => {
     expect(text).toContain('process_cpu_user_seconds_total')
   })
 
-  it('V129–V133, V144: the numbers of mining, the histogram cumulative as Prometheus wants it, and no block counted twice', async () => {
+  it('reports mining metrics with a cumulative histogram that counts each block once', async () => {
     const lines = async (): Promise<string[]> => (await (await fetch(`${base}/metrics`)).text()).split('\n')
     const expected = (more: number): string[] => [
       'quorumble_mining_eligible_nodes 8',
@@ -278,7 +280,7 @@ describe('GET /metrics', () => {
     expect(await lines(), 'no slot is no number').toContain('quorumble_mining_my_slot -1')
   })
 
-  it('answers before the node is there', async () => {
+  it('responds before the node has started', async () => {
     node = null
     expect((await fetch(`${base}/metrics`)).status).toBe(200)
   })

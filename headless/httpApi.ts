@@ -1,4 +1,7 @@
-/** The HTTP API of the node behind the server: typed errors `{code, message}`, open to every origin under /api. docs/API.md describes it by `ENDPOINTS`. */
+/**
+ * The server's HTTP API. Errors have the form `{code, message}`, and `ENDPOINTS` describes the
+ * routes for docs/API.md.
+ */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Registry } from 'prom-client'
 import type { BlockCheck } from '../src/bridge/audit'
@@ -13,61 +16,73 @@ import { requestBody } from './requestBody'
 import { send, sendError, sendJson } from './responses'
 import { streamSpace, wantsEvents } from './spaceStream'
 
-/** Time without a tick of the node after which `/healthz` says 503: it ticks several times a second, and this long without means that it hangs, not that the machine is busy. */
+/**
+ * `/healthz` returns 503 if the node has not ticked for this long. The node ticks several times per
+ * second, so such a gap means that it hangs, not that the machine is busy.
+ */
 export const MAX_TICK_AGE_MS = 10_000
 
-/** Checking a block without its state takes the server's one thread for as long as the block has signatures: after each such answer it is free for so many times as long. */
+/**
+ * Verifying a block from its witness blocks the main thread for a time that grows with its
+ * signatures. Further witness requests are then rejected for this multiple of that time.
+ */
 const WITNESS_PAUSE = 4
-/** Who holds the thread for less, milliseconds, holds up nobody. */
+/** A witness request that finishes faster than this causes no cooldown. */
 const BRIEF_MS = 10
 
-/** All of /api may be read by any page: it holds nothing that the network does not tell everybody. */
+/** Allows any origin to read the API, which exposes only data that is public on the network. */
 const OPEN: OutgoingHttpHeaders = { 'access-control-allow-origin': '*' }
 
-/** `GET /api/mining/status`: why this node may or may not make a block, and who else tries. */
+/**
+ * Response of `GET /api/mining/status`: why this node may or may not propose a block, and the
+ * candidates of the current round.
+ */
 export interface MiningAnswer extends MiningStatus {
   reason: string
   reasonCode: ReasonCode
   candidates: Candidate[]
 }
 
-/** `GET /api/bootstrap`: what a page needs to join the network of the server that sent it. */
+/** Response of `GET /api/bootstrap`: what a page needs to join this server's network. */
 export interface Bootstrap {
   networkId: Hex
   genesis: Hex
   relays: string[]
   version: string
-  /** Version of the rules that the room has: a page that does not know it has to be loaded again. */
+  /** The room's rules version. A page that does not support it must be reloaded. */
   rules: number
 }
 
-/** `GET /api/witness/<height or hash>`. */
+/** Response of `GET /api/witness/<height or hash>`. */
 export interface WitnessAnswer {
   networkId: Hex
   check: BlockCheck
-  /** A `BlockWitness` of src/core/proof/blockWitness.ts. */
+  /** An encoded `BlockWitness`. */
   witness: Hex
 }
 
 export interface HttpApiInit {
-  /** Null until the node is up. */
+  /** Returns null until the node has started. */
   node: () => HeadlessNode | null
   metrics: Registry
-  /** Milliseconds since 1970. */
+  /** Returns the current Unix time in milliseconds. */
   now: () => number
-  /** Left out: there is no class here. */
+  /** If omitted, the class endpoints are not served. */
   classroom?: ClassService
 }
 
 type Route = (context: { request: IncomingMessage; response: ServerResponse; node: HeadlessNode; parameter: string; desk: WitnessDesk }) => void | Promise<void>
 
-/** Whoever asks for one witness after another must not stop the room. */
+/** Prevents a stream of witness requests from stalling the room. */
 interface WitnessDesk {
-  /** Since the process began, ms; Infinity while one is at work. */
+  /**
+   * The `performance.now()` time from which the next request is accepted. Infinity while a request
+   * is running.
+   */
   freeAt: number
 }
 
-/** Handles /api/…, /metrics and /healthz. */
+/** Creates the handler for /api/…, /metrics and /healthz. */
 export function createHttpApi(init: HttpApiInit): Handler {
   const desk: WitnessDesk = { freeAt: 0 }
   return async (request, response, path) => {
@@ -118,7 +133,7 @@ const BAD_BLOCK_ID = {
 
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
 
-/** One page of a list; `?after=` asks for the next. */
+/** Creates a route that returns one page of a list. The `?after=` cursor selects the next page. */
 const listOf =
   (name: ListName): Route =>
   async ({ request, response, node }) => {
@@ -127,10 +142,13 @@ const listOf =
     sendJson(request, response, 200, found.value, OPEN)
   }
 
-/** Longest transaction that is taken, as hex digits: the longest that peers take, and a line's end. */
+/**
+ * Maximum body length: the largest transaction that peers accept, in hex digits, plus a line
+ * ending.
+ */
 const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
 
-/** Its body is what was signed elsewhere, as hex digits. */
+/** `POST /api/transactions`: submits a signed, hex-encoded transaction. */
 const handIn: Route = async ({ request, response, node }) => {
   const text = await requestBody(request, MAX_TRANSACTION_DIGITS)
   if (text === null)
@@ -197,22 +215,30 @@ const blockDetail: Route = async ({ request, response, node, parameter }) => {
   sendJson(request, response, 200, found.value, OPEN)
 }
 
-/** `GET /api/proof/<subject>`: a file that proves a value up to signatures (docs/LIGHT.md). */
+/**
+ * `GET /api/proof/<subject>`: returns a proof file that links a value to validator signatures
+ * (docs/LIGHT.md).
+ */
 const proofFile: Route = async ({ request, response, node, parameter }) => {
-  // A stranger's question is no reason to ask the phones of the room.
+  // Use local data only, so that an anonymous request cannot put load on the room's peers, which
+  // may be phones.
   const found = await node.prove(parameter, false)
   if (!found.ok) return sendError(request, response, found.code === 'bad-subject' ? 400 : 404, found, OPEN)
   send(request, response, 200, { ...OPEN, 'content-type': 'application/json; charset=utf-8', 'cache-control': 'no-store' }, found.value)
 }
 
-/** `GET /api/witness/<height or hash>`: what came of running the block without its state, and the witness to do the same (docs/LIGHT.md). */
+/**
+ * `GET /api/witness/<height or hash>`: returns the result of verifying a block without its state,
+ * and the witness with which the client can repeat that (docs/LIGHT.md).
+ */
 const blockWitness: Route = async ({ request, response, node, parameter, desk }) => {
-  // The block after it holds what the check ends with.
+  // Verification needs the next block, which holds the expected result, so `final` means the block
+  // below the final one.
   const id = blockId(parameter, Math.max(0, node.status().finalHeight - 1))
   if (id === null) return sendError(request, response, 400, BAD_BLOCK_ID, OPEN)
   const begun = performance.now()
   if (begun < desk.freeAt) {
-    // While one is at work nobody knows how long it will take.
+    // The duration of a running request is unknown, so suggest one second.
     const seconds = desk.freeAt === Infinity ? 1 : Math.ceil((desk.freeAt - begun) / 1000)
     return sendError(
       request,
@@ -233,7 +259,11 @@ const blockWitness: Route = async ({ request, response, node, parameter, desk })
   sendJson(request, response, 200, answer, OPEN)
 }
 
-/** @param newest the height that `final` stands for: a name that a server of any age has an answer for */
+/**
+ * Parses a height, a hash or `final`, an alias that works however long the chain is.
+ * @param newest the height to which `final` resolves
+ * @returns null if the text is malformed
+ */
 function blockId(text: string, newest: number): number | string | null {
   if (text === 'final') return newest
   if (/^[0-9a-f]{64}$/i.test(text)) return text.toLowerCase()
@@ -242,8 +272,8 @@ function blockId(text: string, newest: number): number | string | null {
 }
 
 /**
- * 200 when the node runs and its clock ticks, otherwise 503 with the reason. A paused room answers
- * 200 too: restarting the server would not bring its validators back.
+ * Responds with 200 if the node is running and ticking, otherwise with 503 and the reason. A paused
+ * room also gets 200, because restarting the server would not bring its validators back.
  */
 function health({ classroom, node, now }: HttpApiInit, request: IncomingMessage, response: ServerResponse): true {
   const present = node()

@@ -1,4 +1,7 @@
-/** `import { startNode } from 'quorumble'`: a script is a peer, with nothing but Node. */
+/**
+ * The public library (`import { startNode } from 'quorumble'`), with which a Node.js script can
+ * join a room as a peer.
+ */
 import type { Result, TransactionIntent } from '../src/bridge/api'
 import type { SpaceView, SpaceWish } from '../src/bridge/space'
 import type { BlockDetail, Status, Update } from '../src/bridge/views'
@@ -7,34 +10,55 @@ import type { Newcomer, Unsigned } from './signTransaction'
 export type { BlockDetail, Newcomer, Result, SpaceView, SpaceWish, Status, TransactionIntent, Unsigned, Update }
 
 export interface NodeOptions {
-  /** Address of the server whose room the node joins, such as `http://127.0.0.1:8080`, or a link of an invitation. */
+  /**
+   * The address of the server whose room to join, such as `http://127.0.0.1:8080`, or an invitation
+   * link.
+   */
   join: string
-  /** What a new agent is called; left out: it is given a name. */
+  /** The name of a new agent. If omitted, a name is generated. */
   name?: string
-  /** A folder for key and chain, so that the next start is the same agent. Left out: they are in memory, and each start is a new agent. */
+  /**
+   * The folder for the key and the chain, so that the next start uses the same agent. If omitted,
+   * both are held in memory and each start creates a new agent.
+   */
   data?: string
-  /** What it does with its turns: an agent's TOML file and its script, as texts. Left out: what every new node does. */
+  /**
+   * The contents of the agent's TOML file and script, which control its turns. If omitted, the
+   * default program is used.
+   */
   agent?: { toml?: string; script?: string }
 }
 
-/** A full node: it checks every block, votes, and makes blocks when it is its turn. */
+/** A full node that verifies every block, votes, and proposes a block when it has the turn. */
 export interface RunningNode {
-  /** As `GET /api/status` of a server. */
+  /** Returns the same data as a server's `GET /api/status`. */
   status(): Status
-  /** Resolves as soon as the status meets the condition, and rejects when the node has stopped before. */
+  /** Resolves as soon as the status meets the condition. Rejects if the node stops first. */
   until(condition: (status: Status) => boolean): Promise<Status>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /** Signs and sends. The id means that the transaction waits for a block, not that it is final. Amounts are thousandths. */
+  /**
+   * Signs and broadcasts a transaction. Success means that it is in the mempool, not that it is
+   * final. Amounts are in thousandths.
+   */
   submit(intent: TransactionIntent): Promise<Result<{ id: string }>>
-  /** Its plots, kept in the folder `data`; `{ kind: 'make', bytes }` makes one. */
+  /**
+   * Returns the node's plots, which are stored in the `data` folder, after running the optional
+   * command. `{ kind: 'make', bytes }` creates a plot.
+   */
   space(wish?: SpaceWish): Promise<Result<SpaceView>>
-  /** Calls `listener` with what has changed, at most ten times a second; the first time with everything. Returns the function that ends it. */
+  /**
+   * Calls `listener` with the full state first, and then with changes at most ten times per second.
+   * @returns a function that unsubscribes
+   */
   subscribe(listener: (update: Update) => void): () => void
-  /** Says goodbye, and closes network and disk. */
+  /** Sends a goodbye if the room benefits from one, then closes the network and the store. */
   stop(): Promise<void>
 }
 
-/** Rejects with one sentence, cause and action, when no server answers or the folder cannot be used. */
+/**
+ * Starts a node and joins the room. Rejects with a message that gives the cause and the remedy if
+ * the server is unreachable or the data folder is unusable.
+ */
 export async function startNode({ join, name, data, agent }: NodeOptions): Promise<RunningNode> {
   const { openPeer } = await import('./peer')
   const program = agent === undefined ? null : { toml: agent.toml ?? '', script: agent.script ?? null }
@@ -51,7 +75,7 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
         const end = subscribe(() => {
           const status = node.status()
           if (!condition(status)) return
-          // The first update may come before `subscribe` has returned.
+          // Defer the call, because the first update may arrive before `subscribe` has returned.
           queueMicrotask(() => end())
           resolve(status)
         })
@@ -68,12 +92,18 @@ export async function startNode({ join, name, data, agent }: NodeOptions): Promi
   }
 }
 
-/** Signs with a key file alone, without a node. @returns hex digits for `POST /api/transactions` of a server */
+/**
+ * Signs a transaction with a key file, without running a node.
+ * @returns the hex-encoded body for a server's `POST /api/transactions`
+ */
 export async function signTransaction(unsigned: Unsigned): Promise<Result<string>> {
   return (await import('./signTransaction')).signTransaction(unsigned)
 }
 
-/** Makes the key of a new agent, as the text of a key file: keep it, for whoever holds it is this agent. */
+/**
+ * Generates the key of a new agent and returns the text of its key file. Store it safely: anyone
+ * who has it can act as this agent.
+ */
 export async function newKey(newcomer: Newcomer): Promise<Result<string>> {
   return (await import('./signTransaction')).newKey(newcomer)
 }

@@ -23,11 +23,11 @@ it.each([
   ['::1', '127.0.0.1, 203.0.113.7', false],
   ['::1', OWN, true],
   ['::1', '[::1]:5000, 127.0.0.1:5001', true]
-])('a socket from %s forwarded for %s is local: %s', (remoteAddress, forwarded, isLocal) => {
+])('classifies a client at %s with X-Forwarded-For %s as local: %s', (remoteAddress, forwarded, isLocal) => {
   expect(isLocalClient({ socket: { remoteAddress }, headers: { 'x-forwarded-for': forwarded } })).toBe(isLocal)
 })
 
-it('tells the node that a peer over loopback is local', { tags: 'slow', timeout: patience(60_000) }, async () => {
+it('reports a peer that connects over loopback to the node as local', { tags: 'slow', timeout: patience(60_000) }, async () => {
   const folder = scratchFolder()
   const record = join(folder, 'inputs')
   const options = { ...readOptions(['--data', join(folder, 'data')], {}), port: 0, record }

@@ -1,4 +1,7 @@
-/** The real program, as `npm start` runs it: what a person sees who gets something wrong. */
+/**
+ * Runs the real server process as `npm start` does, and checks what the operator sees after a
+ * mistake.
+ */
 import { spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer } from 'node:net'
@@ -27,26 +30,26 @@ function runMain(env: Record<string, string>, args: string[] = []): Promise<{ co
   return new Promise(resolve => child.once('close', code => resolve({ code, out, err })))
 }
 
-/** One line, a cause and an action, nothing of the program's insides. */
+/** Asserts that the error is a single line without a stack trace or other internals. */
 function expectOneSentence(err: string): void {
   expect(err.trim().split('\n')).toHaveLength(1)
   expect(err).not.toMatch(/\bat .*:\d+|Error:|node:/)
 }
 
-describe('npm start with a mistake', () => {
+describe('npm start: command line and errors', () => {
   it.each([
     ['a PORT that is no number', { PORT: 'eighty' }, /not a number/],
     ['a PORT out of range', { PORT: '70000' }, /out of range/],
     ['a HOST that is not ours', { PORT: '18099', HOST: '203.0.113.7' }, /no address of this machine/],
     ['a data folder that is a file', { PORT: '18098', QUORUMBLE_DATA: main }, /not a directory/]
-  ])('tells %s in one sentence and ends with 1', async (_, env, message) => {
+  ])('reports %s in one line and exits with code 1', async (_, env, message) => {
     const { code, out, err } = await runMain(env)
     expect(err).toMatch(message)
     expectOneSentence(err)
     expect([code, out]).toEqual([1, ''])
   })
 
-  it('tells a taken PORT in one sentence and ends with 1', { tags: 'slow' }, async () => {
+  it('reports a PORT that is in use in one line and exits with code 1', { tags: 'slow' }, async () => {
     const other = createServer()
     await new Promise<void>(resolve => other.listen(0, '127.0.0.1', resolve))
     const { code, err } = await runMain({ PORT: String((other.address() as AddressInfo).port) })
@@ -56,18 +59,18 @@ describe('npm start with a mistake', () => {
     expect(code).toBe(1)
   })
 
-  it('explains itself with --help', async () => {
+  it('prints the options with --help', async () => {
     const { code, out, err } = await runMain({}, ['--help'])
     expect([code, err]).toEqual([0, ''])
     for (const name of ['PORT', 'HOST', 'QUORUMBLE_DATA', '--new-network', '--block-interval']) expect(out).toContain(name)
   })
 
-  it('tells its version and ends', async () =>
+  it('prints the version with --version and exits', async () =>
     expect(await runMain({}, ['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' }))
 })
 
-describe('npm start with guests', () => {
-  it('invites them into a network whose authority it is, which no screen could do', { tags: 'slow', timeout: patience(60_000) }, async () => {
+describe('npm start with --invite', () => {
+  it('invites guests into a room whose authority is the server', { tags: 'slow', timeout: patience(60_000) }, async () => {
     const port = await freePort()
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-guests-'))
     const ada = toHex(signerAt(1).publicKey)
@@ -85,7 +88,7 @@ describe('npm start with guests', () => {
     try {
       await told
       expect(said).toContain('Ada is invited.')
-      // Nobody is an agent there but the server and whom it has let in.
+      // In an invited room, only the server and its guests have an agent record that can be proved.
       while ((await fetch(`http://127.0.0.1:${port}/api/proof/agent/${ada}`)).status !== 200) await new Promise(resolve => setTimeout(resolve, 100))
     } finally {
       const gone = new Promise(resolve => child.once('close', resolve))

@@ -1,6 +1,10 @@
-/** `npm start`, once page and packages are there: page, relay, bootstrap, archive node and HTTP API on one port. */
+/**
+ * Entry point of the server, which `npm start` runs after installing and building. It serves the
+ * page, relay, bootstrap data, archive node and HTTP API on one port.
+ */
 import '../src/platform/headless/polyfills'
 import { run } from './run'
 
-// libp2p and the node load once the port is ours: a wrong PORT is told at once.
+// Load libp2p and the node only after the port is bound, so that a wrong PORT is reported
+// immediately.
 await run(async (store, options) => (await import('./openNode')).openNode(store, options))

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { createMetrics } from './metrics'
 import type { HeadlessNode } from './node'
 
-it('one look at the page derives each view once, the next one anew', async () => {
+it('derives each node view once per scrape, and again for the next scrape', async () => {
   const looks = { status: 0, slices: 0, mining: 0 }
   const node = {
     counters: { plotChallenges: 7 },

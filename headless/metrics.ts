@@ -1,11 +1,17 @@
-/** The node's numbers in Prometheus' text format, read from the node when somebody asks. */
+/**
+ * Exposes the node's metrics in the Prometheus text format. Values are read from the node on each
+ * scrape.
+ */
 import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { HeadlessNode } from './node'
 
-/** Values of one label. Reasons and counter names are ours and few; a bug must not make an endless page of them. */
+/**
+ * Maximum number of values per label. There are only a few reasons and counter names, so this
+ * guards against a bug that would produce unbounded output.
+ */
 const MAX_SERIES = 128
 
-/** Since the start, by topic. */
+/** Help texts of the delivery metrics, which count per topic since the start. */
 const DELIVERY_HELP = {
   messages: 'Own messages that were published.',
   sent: 'Peers that own messages were handed to, each message and peer counted.',
@@ -13,10 +19,13 @@ const DELIVERY_HELP = {
   unheard: 'Own messages that no peer at all was handed.'
 }
 
-/** What numbers are read from. */
+/** The parts of a node from which metrics are read. */
 type Read = Pick<HeadlessNode, 'status' | 'slices' | 'mining' | 'counters'>
 
-/** Whoever asks for the page looks at some thirty numbers of one moment, and the node derives each of its views once for them. */
+/**
+ * Caches the node's views for the current turn of the event loop. A scrape reads about thirty
+ * values, and the node should derive each view only once for them.
+ */
 function ofOneMoment(node: () => HeadlessNode | null): () => Read | null {
   let seen: Read | null = null
   const once = <T>(read: () => T): (() => T) => {
@@ -38,7 +47,7 @@ function ofOneMoment(node: () => HeadlessNode | null): () => Read | null {
   }
 }
 
-/** @param relaySockets how many WebSockets are open through the gate */
+/** @param relaySockets returns the number of WebSockets that are open through the relay gate */
 export function createMetrics(running: () => HeadlessNode | null, relaySockets: () => number): Registry {
   const node = ofOneMoment(running)
   const registry = new Registry()
@@ -125,7 +134,10 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
   return registry
 }
 
-/** The node keeps the counts; only what has been added since the last look is observed. */
+/**
+ * Registers the histogram of winning slots. The node holds cumulative counts, so each scrape
+ * observes only the increase since the previous one.
+ */
 function slotHistogram(registry: Registry, node: () => Read | null): void {
   const observed: number[] = []
   new Histogram({

@@ -1,4 +1,4 @@
-/** `quorumble mine`: what its command line says. */
+/** Parses the command line of `quorumble mine`. */
 import { parseArgs } from 'node:util'
 import type { ScanName } from '../src/bridge/space'
 import { SCANS } from '../src/node/plots/samplingOf'
@@ -22,7 +22,7 @@ export interface MineOptions {
   scan: ScanName
 }
 
-/** @returns null when --help was asked for */
+/** @returns null if --help was given */
 export function readMineOptions(args: readonly string[]): MineOptions | null {
   const { values, positionals } = readArgs(args)
   if (values.help) return null

@@ -1,4 +1,7 @@
-/** A miner in a real room of two servers, from its file of settings to its blocks. */
+/**
+ * Tests the miner end to end, from its settings file to its blocks, in a real room with two
+ * servers.
+ */
 import '../src/platform/headless/polyfills'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -38,7 +41,7 @@ async function until(read, accept) {
   }
 }
 
-it('several servers stand with commas between them', () => {
+it('parses a comma-separated list of servers', () => {
   expect(serversOf({ nodeAddress: '10.0.0.1, ::1,relay.example:81', nodePort: 8080 })).toEqual([
     'http://10.0.0.1:8080',
     'http://[::1]:8080',
@@ -46,7 +49,7 @@ it('several servers stand with commas between them', () => {
   ])
 })
 
-it('S021, S022: names the plots that are gone since the last start, and says what it has without any', async () => {
+it('warns about plots that are missing since the last start, and about having no plot', async () => {
   const list = join(folder, 'known.json')
   await writeFile(list, JSON.stringify({ plots: [{ name: 'a.plot' }, { name: 'b.plot' }] }))
   expect(await missingPlots(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
@@ -56,14 +59,14 @@ it('S021, S022: names the plots that are gone since the last start, and says wha
   expect(await missingPlots(join(folder, 'no list'), { plots: [] }, true), 'one is being made').toEqual([])
 })
 
-it('S059: tells its numbers to whoever wants them', () => {
+it('formats statistics only when performance monitoring is enabled', () => {
   const view = { challenges: 9, answers: 8, late: 1, share: 0.25 }
   expect(numbersOf({ enablePerformanceMonitoring: true }, view, 2)).toBe('9 challenges, 8 answered, 1 too late, 2 blocks sent; 25.0 % of the space.')
   expect(numbersOf({ enablePerformanceMonitoring: false }, view, 2)).toBeNull()
 })
 
 it(
-  'S002, S003, S004, S005, S006, S019, S020, S021, S022, S023, S024, S025, S026, S027, S038, S054, S055, S056, S057, S058, S060, S084, S085, S086, S087, S094, S095: finds its room and its plots, makes blocks, goes on when one of its servers ends, and stops as often as it is told to',
+  'joins its room, mines with its plot, survives the loss of one server, and can be stopped repeatedly',
   { tags: 'slow' },
   async () => {
     const first = await serve('first', '--family', 'spacetime,maturity=3', '--block-interval', '500')
@@ -116,7 +119,8 @@ it(
     const log = miner.node.log.lines().flatMap(({ scope, text }) => (scope === 'mining' ? [text] : []))
     expect(log).toContain('Registers its plot of 32768 leaves.')
     expect(log.length).toBeGreaterThan(3)
-    // The same plot and the same key the next time, with the server that is left.
+    // After a restart, the miner has the same plot and key and connects through the remaining
+    // server.
     const again = await mine({ file, plotBytes: null, scan: 'whole' })
     ending.push(() => again.stop())
     expect((await again.node.space(null)).value.plots).toMatchObject([{ state: 'whole', leaves: 1 << 15 }])

@@ -1,4 +1,4 @@
-/** A miner at work: finds its room, keeps its plots, and tells what happens. */
+/** Runs a miner: connects to its room, maintains its plots and logs its activity. */
 import { randomInt } from 'node:crypto'
 import { unwatchFile, watchFile } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -17,17 +17,23 @@ import { findSharedRoom } from './rooms'
 import { newKey } from './signTransaction'
 import { textIn, textOf } from './textFile'
 
-/** Between two looks at the plots, ms, and between two lines of numbers. */
+/** How often the miner polls its plots and settings file, and how often it logs statistics. */
 const LOOK_MS = 2_000
 const NUMBERS_MS = 60_000
-/** Longest wait between two attempts to connect, ms. */
+/** Upper limit on the delay between connection attempts. */
 const MAX_WAIT_MS = 300_000
-/** Part of a wait that is left to chance, so that many miners do not come back at once. */
+/**
+ * Each retry delay is shortened at random by up to this percentage, so that many miners do not
+ * reconnect simultaneously.
+ */
 const JITTER_PERCENT = 20
 
 const settingsIn = async (file: string): Promise<MinerSettings> => readMinerSettings(await textOf(file), file)
 
-/** Waits as long as before and as long again, a fifth of it by chance. @throws StartError after the last attempt */
+/**
+ * Retries `attempt` after a StartError, with exponential backoff and jitter.
+ * @throws StartError if the last attempt fails
+ */
 export async function untilReached<T>(
   attempt: () => Promise<T>,
   { connectionRetryIntervalSeconds, maxConnectionRetries }: MinerSettings,
@@ -50,7 +56,7 @@ const codeOf = (error: unknown): string | undefined => (error as NodeJS.ErrnoExc
 
 const sleep = (ms: number): Promise<void> => new Promise(done => setTimeout(done, ms))
 
-/** The text of the miner's key, made at the first start. */
+/** Returns the text of the miner's key file, and creates the file on the first start. */
 async function keyIn(path: string, networkId: string): Promise<string> {
   const kept = await textIn(path)
   if (kept !== null) return kept
@@ -62,11 +68,14 @@ async function keyIn(path: string, networkId: string): Promise<string> {
   return made.value
 }
 
-/** One server, or several of one room with commas between them, each with a port of its own if need be. */
+/**
+ * Converts the comma-separated `nodeAddress` into URLs. An entry without its own port uses
+ * `nodePort`.
+ */
 export function serversOf({ nodeAddress, nodePort }: Pick<MinerSettings, 'nodeAddress' | 'nodePort'>): string[] {
   return nodeAddress.split(',').map(text => {
     const host = text.trim()
-    // An IPv6 address without brackets has colons, too.
+    // An IPv6 address without brackets also contains colons, which must not be mistaken for a port.
     const isBare = host.split(':').length > 2 && !host.startsWith('[')
     return `http://${isBare ? `[${host}]:${nodePort}` : /:\d+$/.test(host) ? host : `${host}:${nodePort}`}`
   })
@@ -74,11 +83,11 @@ export function serversOf({ nodeAddress, nodePort }: Pick<MinerSettings, 'nodeAd
 
 export interface Miner {
   readonly node: Pick<NodeRuntime, 'status' | 'space' | 'mining' | 'log'>
-  /** May be called again. */
+  /** Stops the miner. It is safe to call this more than once. */
   stop(): Promise<void>
 }
 
-/** Runs until `stop`. */
+/** Starts a miner, which runs until `stop` is called. */
 export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Miner> {
   let settings = await settingsIn(file)
   const from = (path: string): string => resolve(dirname(file), path)
@@ -140,7 +149,10 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   return { node, stop }
 }
 
-/** A line of numbers, for whoever wants them. */
+/**
+ * Formats the periodic statistics line.
+ * @returns null if performance monitoring is off
+ */
 export function numbersOf(
   { enablePerformanceMonitoring }: Pick<MinerSettings, 'enablePerformanceMonitoring'>,
   { challenges, answers, late, share }: Pick<SpaceView, 'challenges' | 'answers' | 'late' | 'share'>,
@@ -166,7 +178,10 @@ async function apply({ node }: Peer, { maxConcurrentProofs, proofGenerationTimeo
   }
 }
 
-/** What is to be said about plots that are not there: those of the last time, by the list in `path`, and if there is none at all. */
+/**
+ * Returns warnings about plots that the metadata file at `path` lists but that no longer exist, and
+ * about a miner that has no plot at all.
+ */
 export async function missingPlots(path: string, { plots }: Pick<SpaceView, 'plots'>, makesOne: boolean): Promise<string[]> {
   const known = await readFile(path, 'utf8')
     .then(text => (JSON.parse(text) as { plots?: { name?: unknown }[] }).plots ?? [])

@@ -13,8 +13,8 @@ const NEEDED = {
 }
 const read = settings => readMinerSettings(typeof settings === 'string' ? settings : JSON.stringify(settings), 'miner.json')
 
-describe('the eleven settings of a miner (S080, S081)', () => {
-  it('S013, S014, S015, S016, S017: five have defaults', () => {
+describe('readMinerSettings', () => {
+  it('applies defaults to the five optional settings and ignores the case of names', () => {
     expect(read(NEEDED)).toEqual({
       plotDirectory: './plots',
       plotMetadataPath: './plots.json',
@@ -34,7 +34,7 @@ describe('the eleven settings of a miner (S080, S081)', () => {
     })
   })
 
-  it('the room may be named as a screen shows it', () => {
+  it('accepts a network id as it is copied from the screen', () => {
     for (const NetworkId of ['5C8B3115', '5c8b3115…', ' 5c8b3115 ']) expect(read({ ...NEEDED, NetworkId }).networkId).toBe('5c8b3115')
   })
 
@@ -45,7 +45,7 @@ describe('the eleven settings of a miner (S080, S081)', () => {
     ['S010', 'NodePort'],
     ['S011', 'PrivateKeyPath'],
     ['S012', 'NetworkId']
-  ])('%s: %s has to be there, and the message names it', (_, name) => {
+  ])('requires %s and names it in the error', (_, name) => {
     expect(() => read({ ...NEEDED, [name]: undefined })).toThrow(new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `))
   })
 
@@ -68,18 +68,18 @@ describe('the eleven settings of a miner (S080, S081)', () => {
     ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma behind the last setting/],
     [JSON.stringify(NEEDED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON a folder of Windows/],
     ['[]', /one JSON object/]
-  ])('S018: %j is refused in one sentence', (settings, message) => {
+  ])('rejects %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)
   })
 })
 
-describe('a server that does not answer (S061, S062, S085)', () => {
+describe('retryWithBackoff', () => {
   const settings = { ...read(NEEDED), maxConnectionRetries: 3 }
   const gone = () => {
     throw new StartError('No server answers.')
   }
 
-  it('S028, S029: is asked again after waits that double, and so many times', async () => {
+  it('doubles the delay after each failure and gives up at the retry limit', async () => {
     const waits = []
     await expect(
       untilReached(
@@ -95,7 +95,7 @@ describe('a server that does not answer (S061, S062, S085)', () => {
     }
   })
 
-  it('is reached as soon as it is there', async () => {
+  it('returns the result of the first successful attempt', async () => {
     let asked = 0
     expect(
       await untilReached(

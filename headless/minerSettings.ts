@@ -1,27 +1,30 @@
-/** The settings of `quorumble mine`: a JSON file whose eleven names are those of the miner that spacetime was first described with. Whatever is wrong is one sentence with cause and action. */
+/**
+ * Parses and validates the JSON settings file of `quorumble mine`. The eleven setting names come
+ * from the original design of the spacetime miner.
+ */
 import { pastedHex } from '../src/core/pasted'
 import { StartError } from './options'
 
 export interface MinerSettings {
-  /** Folder of the plots. */
+  /** The folder that holds the plots. */
   plotDirectory: string
-  /** The miner keeps a list of its plots there, so that it notices when one is missing. */
+  /** The file in which the miner lists its plots, so that it can detect a missing one. */
   plotMetadataPath: string
-  /** Of a server, or of several of one room, with commas between them. */
+  /** The address of a server, or a comma-separated list of servers of the same room. */
   nodeAddress: string
   nodePort: number
-  /** A key file; it is made when there is none. */
+  /** The key file, which is created if it does not exist. */
   privateKeyPath: string
-  /** The room's, 64 hex digits, or its first ones. */
+  /** The room's network id (64 hex digits) or a prefix of it. */
   networkId: string
-  /** Threads that make and read plots. */
+  /** The number of threads that create and read plots. */
   maxConcurrentProofs: number
-  /** An answer that takes longer is given up. */
+  /** The miner abandons a challenge that takes longer than this to answer. */
   proofGenerationTimeoutSeconds: number
-  /** Before the second attempt to reach the server; each further wait is twice as long. */
+  /** The delay before the first retry to reach the server. It doubles with each further retry. */
   connectionRetryIntervalSeconds: number
   maxConnectionRetries: number
-  /** Whether it tells its numbers every minute. */
+  /** Whether the miner logs statistics every minute. */
   enablePerformanceMonitoring: boolean
 }
 
@@ -29,15 +32,15 @@ type Name = keyof MinerSettings
 type Value = string | number | boolean
 
 interface Rule {
-  /** Left out: it has to be there. */
+  /** A setting without a default is required. */
   default?: Value
-  /** Of a number. */
+  /** The inclusive range of a numeric setting. */
   range?: readonly [least: number, most: number]
-  /** What a good one looks like, in the message about a bad one. */
+  /** A valid value to show in error messages. */
   example: string
 }
 
-/** Longer times are typing errors, s. */
+/** Upper limit for durations. A longer one is assumed to be a typo. */
 const HOUR_S = 3600
 
 const SETTINGS: Readonly<Record<Name, Rule>> = {
@@ -54,22 +57,27 @@ const SETTINGS: Readonly<Record<Name, Rule>> = {
   enablePerformanceMonitoring: { default: true, example: 'true' }
 }
 const NAMES = Object.keys(SETTINGS) as Name[]
-/** What no text of a setting holds: JSON makes a tabulator of the \t in "D:\temp". */
+/**
+ * A control character usually comes from an unescaped Windows path: JSON reads the \t in "D:\temp"
+ * as a tab.
+ */
 const CONTROL = /\p{Cc}/u
 const BACKSLASHES = 'In JSON a folder of Windows is written with / or with two \\\\, for example "D:/plots"'
-/** What people and their programs make of JSON; the first that fits is meant. */
+/** Common causes of invalid JSON, each with a hint for the operator. The first match is used. */
 const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   [/[“”„«»]/, 'Its quotes are curly; a text program makes them so. Type straight ones: "like this"'],
   [/^(?:[^\\]|\\["\\/bfnrtu])*\\[^"\\/bfnrtu]/, BACKSLASHES],
   [/,\s*\}\s*$/, 'There is a comma behind the last setting. Delete it']
 ]
-/** Hex digits that a network id has at least here, so that no two rooms are meant. */
+/** The shortest accepted prefix of a network id, which is long enough to identify one room. */
 const LEAST_ID_DIGITS = 8
 
-/** `PlotDirectory`, as the document writes it; `plotDirectory` will do. */
+/**
+ * Returns the documented spelling, such as `PlotDirectory`. Names in the file are case-insensitive.
+ */
 const written = (name: Name): string => name[0]!.toUpperCase() + name.slice(1)
 
-/** @throws StartError for the first setting that is wrong, by its name */
+/** @throws StartError that names the first invalid setting */
 export function readMinerSettings(text: string, file: string): MinerSettings {
   const given = parse(text, file)
   for (const key of Object.keys(given))

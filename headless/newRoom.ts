@@ -1,4 +1,4 @@
-/** What a server needs to replace its room with a new one. */
+/** Decides whether a server may replace its room, and prepares the options for the new one. */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Status } from '../src/bridge/views'
@@ -15,7 +15,9 @@ export function mayReplaceRoom({ room }: Status, { autoNewRoom, join }: Pick<Ser
   return autoNewRoom && join === null && room.authority?.mine === true && room.membership !== 'invited'
 }
 
-/** Drops the options that apply only to the first room: a recording, for example, covers one room. */
+/**
+ * Drops the options that apply only to the first room: a recording, for example, covers one room.
+ */
 export function nextRoomOptions(options: ServerOptions): ServerOptions {
   return { ...options, newNetwork: true, reopen: null, join: null, reanchor: false, invited: [], record: null }
 }
@@ -28,7 +30,9 @@ export function sameRulesOptions(options: ServerOptions, { family, mode, room }:
   return { ...nextRoomOptions(options), family: { name: family, mode, parameters }, membership, blockIntervalMs, authority: null, leakAfter: null }
 }
 
-/** Sets the stopped room aside, reports it, and limits the disk space of rooms set aside this way. */
+/**
+ * Sets the stopped room aside, reports it, and limits the disk space of rooms set aside this way.
+ */
 export async function retireRoom({ dataDirectory, plotBytes }: ServerOptions, { publicKey }: Status): Promise<void> {
   const name = await setRoomAside(dataDirectory, new Date(), 'server')
   console.log(`The room is paused and a newcomer is waiting, so the server starts a new room. To return to the old one, restart with --reopen ${name}.`)

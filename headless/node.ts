@@ -1,31 +1,49 @@
-/** What the server needs of a node. `NodeRuntime` is one; tests stand in their own. */
+/**
+ * The interface through which the server uses a node. `NodeRuntime` satisfies it, and tests
+ * substitute a fake.
+ */
 import type { Result } from '../src/bridge/api'
 import type { BlockCheck } from '../src/bridge/audit'
 import type { SpaceView } from '../src/bridge/space'
 import type { BlockDetail, ListName, ListPage, MiningStatus, NodeSlices, Status } from '../src/bridge/views'
 
 export interface HeadlessNode {
-  /** Lower-case hex of the genesis hash. */
+  /** The genesis hash in lower-case hex. */
   readonly networkId: string
   readonly genesisBytes: Uint8Array
-  /** Milliseconds since 1970 of the last tick that ended: a node whose ticks stop is not well, whatever its socket says. */
+  /**
+   * The Unix time in milliseconds of the last completed tick. A node that stops ticking is
+   * unhealthy even if its socket still responds.
+   */
   readonly lastTickAt: number
-  /** Events since the start by name in camelCase (votesCast, blocksProposed, …); /metrics shows each of them. */
+  /**
+   * Event counts since the start, keyed by camelCase name (votesCast, blocksProposed, …). /metrics
+   * exposes each of them.
+   */
   readonly counters: Readonly<Record<string, number>>
   status(): Status
   mining(): MiningStatus
   slices(): NodeSlices
-  /** Plots on the disk. */
+  /** Returns the status of the node's plots. */
   space(wish: null): Promise<Result<SpaceView>>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /** A proof of a value as the text of a file. @param asks whether peers are asked for what is not here any more */
+  /**
+   * Returns the text of a proof file for the subject.
+   * @param queryPeers whether to ask peers for data that this node no longer has
+   */
   prove(subject: string, asks: boolean): Promise<Result<string>>
-  /** A final block for somebody without a state, as the bytes of a `BlockWitness`, and what came of running it on that. */
+  /**
+   * Returns the encoded `BlockWitness` of a final block, and the result of verifying the block with
+   * that witness alone.
+   */
   witness(heightOrHash: number | string): Promise<Result<{ check: BlockCheck; bytes: Uint8Array }>>
-  /** Everything of a kind, a page at a time. @param after `next` of the page before; null: the first one */
+  /**
+   * Returns one page of a list.
+   * @param after the `next` cursor of the previous page, or null for the first page
+   */
   list(name: ListName, after: string | null): Promise<Result<ListPage>>
-  /** A transaction that was signed elsewhere, as the bytes of a `Transaction`: it waits here, and everybody is told. */
+  /** Adds an encoded `Transaction` that was signed elsewhere to the mempool and broadcasts it. */
   handIn(bytes: Uint8Array): Promise<Result<{ id: string }>>
-  /** Signs off, closes network and store. */
+  /** Shuts the node down and closes its network and store. */
   stop(): Promise<void>
 }

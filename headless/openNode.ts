@@ -1,4 +1,7 @@
-/** Identity, network and node of the server: whoever starts one for the first time opens a network with itself as first validator. */
+/**
+ * Opens the server's identity, network and node. On the first start, unless it joins another
+ * server, it creates a room with itself as the first validator.
+ */
 import { getRandomValues } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { TransactionIntent } from '../src/bridge/api'
@@ -32,12 +35,13 @@ import { unheeded } from './unheeded'
 import { version } from './version'
 import { writeDown } from './writeDown'
 
-/** Length of a genesis salt, bytes. */
+/** Length of the random salt that makes each genesis unique. */
 const SALT_BYTES = 32
 
 /**
- * @param around what the node's network is wrapped in; left out: nothing
- * @throws StartError for a room that cannot be read or is another one, and a recording that has no place
+ * @param wrapNetwork optionally wraps the node's network, for example to inject faults
+ * @throws StartError if the stored room is unreadable or differs from the one to join, or if the
+ *   recording file cannot be created
  */
 export async function openNode(store: NodeStore, options: OpenOptions, around: (network: Network) => Network = network => network): Promise<OpenedNode> {
   const onInput = options.record === null ? undefined : writeDown(options.record)
@@ -101,7 +105,10 @@ async function foundNetwork(store: NodeStore, identity: Identity, options: Serve
   return bytes
 }
 
-/** Where peers on this machine and, by HOST, on the network reach the front. Tabs learn theirs from /api/bootstrap, by the address they used. */
+/**
+ * Returns the addresses of the front server that the node announces to peers, based on HOST. Tabs
+ * get theirs from /api/bootstrap instead, based on the address they used.
+ */
 function announced({ host, port }: ServerOptions): string[] {
   const kind = { 4: 'ip4', 6: 'ip6', 0: 'dns4' }[isIP(host)] ?? 'dns4'
   const reachable = host === '0.0.0.0' || host === '::' ? ['ip4', '127.0.0.1'] : [kind, host]

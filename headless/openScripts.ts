@@ -1,4 +1,4 @@
-/** The sandbox of a node without a browser: a thread of its own. */
+/** Runs agent scripts outside the browser, in a sandbox on a worker thread. */
 import { Worker } from 'node:worker_threads'
 import type { ScriptRunner } from '../src/node/ports'
 import { ScriptHost } from '../src/platform/sandbox/scriptHost'

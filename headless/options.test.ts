@@ -6,8 +6,8 @@ import { createGenesis, shortestLeak } from '../src/core/genesis'
 import { LONGEST_LEAK } from '../src/core/limits'
 import { HELP, LEAK_HEIGHTS, readOptions, StartError } from './options'
 
-describe('options', () => {
-  it('have defaults that work without being told anything', () => {
+describe('readOptions', () => {
+  it('has working defaults for all options', () => {
     expect(readOptions([], {})).toEqual({
       host: '127.0.0.1',
       port: 8080,
@@ -34,7 +34,7 @@ describe('options', () => {
     })
   })
 
-  it('say whether the room goes on by itself, and after which silence', () => {
+  it('parses --carry-on and --anchor-after', () => {
     expect(readOptions(['--anchor-after', '30'], {})).toMatchObject({ carriesOn: true, anchorAfterMs: 30_000 })
     expect(readOptions([], { QUORUMBLE_ANCHOR_AFTER: 'off' })).toMatchObject({ carriesOn: true, anchorAfterMs: null })
     expect(readOptions(['--no-carry-on'], {})).toMatchObject({ carriesOn: false })
@@ -42,7 +42,7 @@ describe('options', () => {
     expect(readOptions(['--carry-on'], { QUORUMBLE_CARRY_ON: '0' })).toMatchObject({ carriesOn: true })
   })
 
-  it('say how large a plot the server keeps', () => {
+  it('parses the plot size and rejects invalid sizes', () => {
     expect(readOptions(['--plot', '64'], {})).toMatchObject({ plotBytes: 1 << 26 })
     expect(readOptions([], { QUORUMBLE_PLOT: '1' })).toMatchObject({ plotBytes: 1 << 20 })
     expect(readOptions(['--plot', '512'], {})).toMatchObject({ plotBytes: 1 << 29 })
@@ -50,14 +50,14 @@ describe('options', () => {
     for (const wrong of ['0', '7681', '1.5', '64 MB', '-1']) expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole MiB from 1 to 7680')
   })
 
-  it('a switch of the environment says yes or no in any usual way, and nothing else', () => {
+  it('accepts the common spellings of a boolean variable and rejects others', () => {
     for (const yes of ['1', 'true', 'TRUE', ' yes ', 'on']) expect(readOptions([], { QUORUMBLE_NEW_NETWORK: yes })).toMatchObject({ newNetwork: true })
     for (const no of ['0', 'false', 'no', 'Off', ''])
       expect(readOptions([], { QUORUMBLE_NEW_NETWORK: no, QUORUMBLE_CARRY_ON: no })).toMatchObject({ newNetwork: false, carriesOn: no === '' })
     expect(() => readOptions([], { QUORUMBLE_NEW_NETWORK: 'please' })).toThrow('QUORUMBLE_NEW_NETWORK is "please". Set it to 1 for yes or 0 for no.')
   })
 
-  it('may have a space behind them, as where Windows sets them before the command', () => {
+  it('trims the trailing space that Windows adds to variables, except from the passphrase', () => {
     expect(readOptions([], { PORT: '9000 ', HOST: '0.0.0.0 ', QUORUMBLE_FAMILY: 'vision ', QUORUMBLE_DATA: 'there ' })).toMatchObject({
       port: 9000,
       host: '0.0.0.0',
@@ -67,17 +67,17 @@ describe('options', () => {
     expect(readOptions([], { QUORUMBLE_PASSPHRASE: 'open sesame ' })).toMatchObject({ passphrase: 'open sesame ' })
   })
 
-  it('that npm has kept for itself are asked for once more', () => {
+  it('reports a flag that npm consumed and shows the correct command', () => {
     const start = { npm_lifecycle_event: 'start' }
     expect(() => readOptions([], { ...start, npm_config_new_network: 'true' })).toThrow('npm start -- --new-network')
     expect(() => readOptions(['9000'], { ...start, npm_config_port: 'true' })).toThrow('npm start -- --port')
     expect(() => readOptions([], { ...start, npm_config_re_anchor: 'true', PSModulePath: 'C:' })).toThrow('npm.cmd start -- --re-anchor')
     expect(readOptions(['--new-network'], start)).toMatchObject({ newNetwork: true })
-    // Another program's settings are none of ours.
+    // npm settings are ignored unless the server was run by `npm start`.
     expect(readOptions([], { npm_config_port: '1' })).toMatchObject({ port: 8080 })
   })
 
-  it('come from the environment, and a flag wins', () => {
+  it('reads environment variables, and gives flags precedence', () => {
     const env = { PORT: '9000', HOST: '0.0.0.0', QUORUMBLE_DATA: '/tmp/x', QUORUMBLE_NEW_NETWORK: '1', QUORUMBLE_BLOCK_INTERVAL: '500' }
     expect(readOptions([], env)).toEqual({
       reopen: null,
@@ -125,7 +125,7 @@ describe('options', () => {
     })
   })
 
-  it('R12: a leak is what a genesis with the default epochs may hold, and its price is told where it is asked for', () => {
+  it('R12: limits --leak to the range that the default genesis allows, and states the risk in the help', () => {
     expect(readOptions(['--leak', '40'], {})).toMatchObject({ leakAfter: 40, authority: null })
     expect(readOptions([], { QUORUMBLE_LEAK: '56' })).toMatchObject({ leakAfter: 56 })
     const genesis = createGenesis({ name: 'x', time: 1, salt: new Uint8Array(32), founders: [] })
@@ -133,7 +133,7 @@ describe('options', () => {
     expect(HELP).toMatch(/--leak[\s\S]*can fork the chain/)
   })
 
-  it('names guests by key, and by a name where one is given', () => {
+  it('parses guests by public key with an optional name', () => {
     const [ada, ben] = ['AB'.repeat(32), '0c'.repeat(32)]
     expect(readOptions(['--invite', `${ada}=Ada, ${ben}`], {})?.invited).toEqual([
       { publicKey: ada.toLowerCase(), name: 'Ada' },
@@ -141,7 +141,7 @@ describe('options', () => {
     ])
   })
 
-  it('take a public key as it was copied', () => {
+  it('accepts a pasted public key with spaces, quotes or a 0x prefix', () => {
     const key = '0c'.repeat(32)
     for (const copied of [` ${key}`, `0x${key}`, `"${key.toUpperCase()}"`]) {
       expect(readOptions(['--authority', copied], {})).toMatchObject({ authority: key })
@@ -149,7 +149,7 @@ describe('options', () => {
     }
   })
 
-  it('take a passphrase from the first line of a file, and no other kind of file', () => {
+  it('reads the passphrase from the first line of a file, and rejects an oversized file', () => {
     const folder = mkdtempSync(join(tmpdir(), 'quorumble-passphrase-'))
     const file = join(folder, 'passphrase')
     const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })?.passphrase
@@ -160,7 +160,7 @@ describe('options', () => {
     rmSync(folder, { recursive: true })
   })
 
-  it('may ask for help instead', () => {
+  it('returns null for --help without validating other options', () => {
     expect(readOptions(['--help'], { PORT: 'nonsense' })).toBeNull()
   })
 
@@ -185,12 +185,12 @@ describe('options', () => {
     [['--leak', '40', '--authority', 'ab'.repeat(32)], {}, /by its authority or by a leak/],
     [['--invite', 'ada'], {}, /"ada" is no guest.*64 hex digits/],
     [['extra'], {}, /--help/]
-  ] as const)('refuse %j %j in one sentence with what to do', (args, env, message) => {
+  ] as const)('rejects %j %j with a helpful message', (args, env, message) => {
     expect(() => readOptions(args, env)).toThrow(StartError)
     expect(() => readOptions(args, env)).toThrow(message)
   })
 
-  it('a family with mode and parameters; what is no number is refused', () => {
+  it('parses a family with its mode and parameters, and rejects malformed ones', () => {
     expect(readOptions(['--family', 'vision:adaptive,backups=3, jitterMaxMs=200'], {})?.family).toEqual({
       name: 'vision',
       mode: 'adaptive',

@@ -1,4 +1,7 @@
-/** What the server may be told, by flag or environment; a flag wins. Whatever is wrong is one sentence with cause and action. */
+/**
+ * Parses the server's options from flags and environment variables. A flag takes precedence, and
+ * each error states the cause and the remedy.
+ */
 import { readFileSync, statSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { fileText, notUnicode } from '../src/bridge/fileText'
@@ -11,49 +14,79 @@ export interface ServerOptions {
   host: string
   port: number
   dataDirectory: string
-  /** Put the present data aside and open a new network. */
+  /** Set the current room aside and create a new one. */
   newNetwork: boolean
   /** Folder name of a room that was set aside and now replaces the current one. */
   reopen: string | null
   /** Start a new room when the room is paused, no class is running and a newcomer is waiting. */
   autoNewRoom: boolean
-  /** Milliseconds between two blocks of a network that is opened now; null: the protocol's default. A running network keeps its own. */
+  /**
+   * The block interval of a new room, or null for the protocol's default. An existing room keeps
+   * its interval unless `family` is also set.
+   */
   blockIntervalMs: number | null
-  /** Family and mode: of a network that is opened now; a running one changes to it from the next possible epoch on. Null: as it is. */
+  /**
+   * The family and mode of a new room. An existing room switches to them at the next possible
+   * epoch. Null leaves them unchanged.
+   */
   family: { name: string; mode: string | null; parameters: Record<string, number> } | null
-  /** Address of the server whose room this one joins; null: it has a room of its own. */
+  /** The address of the server whose room this server joins, or null to host its own room. */
   join: string | null
-  /** Who counts in votes, for a new network; null: everybody, as nothing else was said. */
+  /** Determines who may vote in a new room. Null means open membership. */
   membership: Membership | null
-  /** Public key (hex) that may change, invite and anchor a new network; null: the server's own. */
+  /**
+   * The public key (hex) that may reconfigure a new room, invite members and sign recovery
+   * checkpoints. Null means the server's own key.
+   */
   authority: string | null
-  /** Public keys (hex) that the server invites, as the authority of a network by invitation, and their names. */
+  /**
+   * The public keys (hex) and names that the server invites if it is the authority of an invited
+   * room.
+   */
   invited: readonly { publicKey: string; name: string }[]
-  /** R12: heights without a final block after which those who are here go on by themselves, for a new network without an authority; null: never. */
+  /**
+   * For a new room without an authority: the number of heights without a final block after which
+   * the validators that are present continue alone (R12). Null disables the leak.
+   */
   leakAfter: number | null
-  /** The network has the rules for people who leave, or takes them. */
+  /**
+   * Whether the room uses, or upgrades to, the rules that let it continue when validators leave.
+   */
   carriesOn: boolean
   /** Force a restart after this long without a quorum. Null or undefined: never. */
   anchorAfterMs: number | null | undefined
-  /** Undefined: the mode that the room's genesis allows. */
+  /** Undefined selects the default mode that the room's genesis allows. */
   recovery: RecoveryMode | undefined
-  /** Bytes of the plot that the server keeps; null: only what it has. */
+  /**
+   * The total size of the plots that the server maintains. If null, it uses only its existing
+   * plots.
+   */
   plotBytes: number | null
-  /** Keeps all blocks, or prunes those below its oldest snapshot. */
+  /** An archive node keeps all blocks. A full node prunes those below its oldest snapshot. */
   role: Role
-  /** Force one restart with the validators that are present, if the room is paused after the start. */
+  /**
+   * Force one restart with the validators that are present, if the room is paused after the start.
+   */
   reanchor: boolean
-  /** Write the node in the data folder to this file, or take it in from there, and end; null: be a server. */
+  /**
+   * Export the node to a file or import it from one, then exit. If null, the server runs normally.
+   */
   transfer: { kind: 'export'; file: string; withKey: boolean } | { kind: 'import'; file: string } | null
-  /** Where this node's life is written down. */
+  /** The file in which the node's inputs are recorded. */
   record: string | null
-  /** A life to live again instead of being a server. */
+  /** A recording to replay instead of running the server. */
   relive: string | null
-  /** Over this node's own key, and over the key in such a file; null: none. Never a flag: other users of a machine see those. */
+  /**
+   * The passphrase that encrypts the node's key, in the store and in exported files, or null for
+   * none. There is no flag for it, because other users of the machine can see flags.
+   */
   passphrase: string | null
-  /** As releases up to 9e61ab7 have read the same file where it was not saved as plain UTF-8: keys may be under one of these. */
+  /**
+   * The passphrases that releases up to 9e61ab7 decoded from the same file if it was not plain
+   * UTF-8. Existing keys may be encrypted with one of them.
+   */
   misread?: readonly string[]
-  /** A key that is under the passphrase goes back into the open. */
+  /** Remove the passphrase and store the key unencrypted. */
   openKey: boolean
 }
 
@@ -62,24 +95,31 @@ export type Membership = (typeof MEMBERSHIP_NAMES)[number]
 const ROLES = ['archive', 'full'] as const
 type Role = (typeof ROLES)[number]
 
-/** A mistake of the person at the terminal, or of the machine: said in one sentence, without a stack, exit code 1. */
+/**
+ * An error caused by the operator's input or the environment. It is printed as one line without a
+ * stack trace, and the process exits with code 1.
+ */
 export class StartError extends Error {}
 
-/** TCP has no more ports. */
+/** The highest TCP port number. */
 const MAX_PORT = 65_535
 const BLOCK_INTERVAL_MS = {
-  /** Shortest time between two blocks: below, a round is shorter than a message across a room takes. */
+  /** Minimum block interval. A shorter round would end before a message can cross the room. */
   min: 100,
-  /** Longest time between two blocks: above, a whole day passes without one. */
+  /** Maximum block interval, which is one block per day. */
   max: 86_400_000
 }
-/** Of a file with a passphrase in its first line: a whole page may stand below it. */
+/** Maximum size of a passphrase file. Only the first line is used, but notes may follow it. */
 const MAX_PASSPHRASE_FILE_BYTES = 65_536
-/** Below, whoever reloads a page would be left behind; above, a day passes. */
+/**
+ * Range of `--anchor-after`. A shorter delay would drop a validator that is only reloading its
+ * page, and the maximum is one day.
+ */
 const ANCHOR_AFTER_S = { min: 10, max: 86_400 }
 /**
- * What a genesis with a playground's epochs and heartbeats may hold (checkGenesis); a test holds both against each other. After a shorter leak a set may still hold
- * members who have been silent all along.
+ * The range of `--leak` that `checkGenesis` accepts with the default epoch and heartbeat settings.
+ * A test keeps the two in sync. After a shorter leak, the validator set could still contain members
+ * that were silent throughout.
  */
 export const LEAK_HEIGHTS = { min: 24, max: 56 }
 
@@ -112,7 +152,7 @@ const FLAGS = {
   help: { type: 'boolean', short: 'h' }
 } as const
 
-/** In a checkout. */
+/** The default data folder when the server runs from a source checkout. */
 export const DATA_DIRECTORY = './data'
 
 export const HELP = `Quorumble server: serves the page, relays between tabs, and takes part as a node that keeps all blocks.
@@ -158,10 +198,10 @@ export const HELP = `Quorumble server: serves the page, relays between tabs, and
   --help                        this text`
 
 /**
- * @param args without node and script
- * @param dataDirectory where keys and blocks are unless something else is said
- * @returns null when --help was asked for
- * @throws StartError
+ * @param args the arguments after the executable and the script
+ * @param dataDirectory the default folder for keys and blocks
+ * @returns null if --help was given
+ * @throws StartError if an option is invalid
  */
 export function readOptions(
   args: readonly string[],
@@ -203,7 +243,7 @@ export function readOptions(
   return options
 }
 
-/** Runs before any room is set aside or founded. */
+/** Rejects conflicting options before any room is set aside or created. */
 function refuseContradictions({ leakAfter, membership, newNetwork, recovery, reopen }: ServerOptions): void {
   if (reopen !== null && newNetwork) throw new StartError('--reopen and --new-network both choose the room. Give only one of them.')
   if (recovery === 'crash-safe' && (membership ?? 'open') !== 'open')
@@ -218,13 +258,19 @@ function readRecovery(text: string | undefined): RecoveryMode | undefined {
   return mode
 }
 
-/** `set PORT=9000 && npm start` on Windows sets "9000 ". A passphrase is taken to the letter. */
+/**
+ * Returns the environment with trimmed values, because `set PORT=9000 && npm start` on Windows sets
+ * "9000 ". The passphrase is not trimmed.
+ */
 export function settingsIn(env: Readonly<Record<string, string | undefined>>): Readonly<Record<string, string | undefined>> {
-  // Not copied: Windows finds a variable however its name is written.
+  // Use a proxy instead of a copy to preserve the case-insensitive lookup of variables on Windows.
   return new Proxy(env, { get: (values, name: string) => (name === 'QUORUMBLE_PASSPHRASE' ? values[name] : values[name]?.trim()) })
 }
 
-/** Both ways of saying it that people are used to. @returns null where nothing is said */
+/**
+ * Parses a boolean variable in any common spelling.
+ * @returns null if the variable is unset or empty
+ */
 function readSwitch(name: string, env: Readonly<Record<string, string | undefined>>): boolean | null {
   const text = env[name]?.toLowerCase()
   if (!text) return null
@@ -233,12 +279,15 @@ function readSwitch(name: string, env: Readonly<Record<string, string | undefine
   throw new StartError(`${name} is "${env[name]}". Set it to 1 for yes or 0 for no.`)
 }
 
-/** `npm start --new-network`: npm takes such an option for its own, and the server would start without it. */
+/**
+ * Detects a command such as `npm start --new-network`, in which npm consumes the flag and the
+ * server would silently start without it.
+ */
 function refuseLost(env: Readonly<Record<string, string | undefined>>): void {
   if (env.npm_lifecycle_event !== 'start') return
   const lost = Object.keys(FLAGS).find(name => env[`npm_config_${name.replaceAll('-', '_')}`] !== undefined)
   if (lost === undefined) return
-  // PowerShell takes two dashes away from a script, and npm is one there.
+  // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
   const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
   throw new StartError(`npm has kept --${lost} for itself. Put two dashes before the options: ${npm} start -- --${lost}`)
 }
@@ -252,7 +301,10 @@ function readAnchorAfter(text: string | undefined): number | null | undefined {
   throw new StartError(`The time before the server goes on is "${text}". Give whole seconds from ${min} to ${max}, or off, for example --anchor-after 120.`)
 }
 
-/** @returns bytes; null when nothing is said */
+/**
+ * Parses a plot size in MiB.
+ * @returns the size in bytes, or null if none was given
+ */
 export function readPlot(text: string | undefined): number | null {
   if (!text) return null
   const bytes = Number(text) * 1024 * 1024
@@ -309,7 +361,7 @@ function readLeak(text: string | undefined, authority: string | undefined): numb
   return heights
 }
 
-/** Names are judged when the node's rules are loaded. */
+/** Checks only the syntax. The names are validated later, once the node's rules are loaded. */
 function readFamily(text: string | undefined): ServerOptions['family'] {
   if (!text) return null
   const [kind = '', ...changes] = text.split(',')
@@ -351,7 +403,8 @@ function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick
   if (text === null) throw new StartError(notUnicode(file))
   const passphrase = text.split('\n', 1)[0]!
   if (passphrase === '') throw new StartError(`The first line of ${file} is empty. It should be the passphrase.`)
-  // The file may have been saved anew since, as it has to be where it was in an old encoding.
+  // The second candidate covers a file that was in a legacy encoding and has since been converted
+  // to UTF-8, as this release requires.
   const misread = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
   return misread.length === 0 ? { passphrase } : { passphrase, misread }
 }

@@ -1,15 +1,17 @@
-/** Tells the operator when the room pauses and resumes, and what to do about it. */
+/** Reports to the operator when the room pauses or resumes, and explains the available remedies. */
 import type { PauseView, Status } from '../src/bridge/views'
 import { NEW_ROOM_AFTER_MS } from '../src/node/recovery/newRoomPolicy'
 
-/** More names than this would bury the instructions. */
+/**
+ * Limits the missing validators that are listed by name, since more would bury the instructions.
+ */
 const MAX_NAMES = 12
 
 export class PauseReporter {
   /** The final height at which the pause was reported. */
   #pausedAt: number | null = null
 
-  /** @param isReplaceable the server will start a new room for a newcomer */
+  /** @param isReplaceable returns whether the server would start a new room for a newcomer */
   constructor(readonly isReplaceable: (status: Status) => boolean) {}
 
   /** @returns the text to print, or null if nothing has changed */

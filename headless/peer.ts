@@ -1,4 +1,7 @@
-/** A node without a browser and without a server: it joins the room of a server, as a tab does. */
+/**
+ * Runs a standalone node, without a browser or an HTTP server, that joins a server's room as a tab
+ * does.
+ */
 import '../src/platform/headless/polyfills'
 import { getRandomValues } from 'node:crypto'
 import { join } from 'node:path'
@@ -30,27 +33,40 @@ import type { Room } from './rooms'
 import { version } from './version'
 
 export interface PeerOptions {
-  /** Address of the server whose room this is, or a link of an invitation; of several servers of one room, all of them. */
+  /**
+   * A server address or an invitation link, or a list of addresses of servers that share one room.
+   */
   join: string | readonly string[]
-  /** What a new agent is called; null: it is given a name. */
+  /** The name of a new agent. If null, a name is generated. */
   name: string | null
-  /** Where key and chain are kept, each room by itself; null: in memory, so each start is a new agent. */
+  /**
+   * The folder for the key and the chain, with one subfolder per room. If null, both are held in
+   * memory and each start creates a new agent.
+   */
   dataDirectory: string | null
-  /** What decides about blocks, memes and allies; null: what every new node has. */
+  /**
+   * The program that makes decisions about blocks, memes and alliances. If null, the default
+   * program is used.
+   */
   program: AgentProgram | null
-  /** Text of a key file: who it is. Left out: whoever is in the data folder. */
+  /** The text of the key file to use. Defaults to the identity in the data folder. */
   key?: string
-  /** Where its plots are. Left out: in the data folder. */
+  /** The folder for plots. Defaults to the data folder. */
   plots?: string
 }
 
 export interface Peer {
   node: NodeRuntime
-  /** Says goodbye where that helps those who stay, and ends the node and its threads. */
+  /**
+   * Sends a goodbye if that helps the remaining validators, then stops the node and its threads.
+   */
   stop: () => Promise<void>
 }
 
-/** @throws StartError */
+/**
+ * Joins the room and starts the node.
+ * @throws StartError if the room is unreachable, or the options or the store are unusable
+ */
 export async function openPeer({ join: address, name, dataDirectory, program, key, plots = dataDirectory ?? undefined }: PeerOptions): Promise<Peer> {
   const fresh = freshIdentity(name)
   const room = await findSharedRoom([address].flat())
@@ -89,7 +105,7 @@ export async function openPeer({ join: address, name, dataDirectory, program, ke
   }
 }
 
-/** Over the relays of the room and those that the agent's own file names, as a tab does. */
+/** Connects through the room's relays and those listed in the agent's TOML file, as a tab does. */
 async function joinNetwork({ secretKey }: Identity, { networkId, relays }: Room, program: AgentProgram | null): Promise<Network> {
   const own = parseConfig(program?.toml ?? '').config?.peers ?? []
   try {
@@ -112,8 +128,9 @@ async function leave(node: NodeRuntime): Promise<void> {
 }
 
 /**
- * The store of whoever a key file names. What the file says that the key has promised elsewhere holds here, too: a store takes that over at its next opening.
- * @throws StartError
+ * Opens the store with the identity from a key file. The file's signing watermark applies here too.
+ * A store adopts it only on opening, so the store is reopened after the key is installed.
+ * @throws StartError if the key file is invalid or the store cannot be opened
  */
 async function openStoreOf(key: string, dataDirectory: string | null, networkId: string): Promise<NodeStore> {
   const file = readKeyFile(key)
@@ -132,7 +149,7 @@ async function openStoreOf(key: string, dataDirectory: string | null, networkId:
   return openStore(dataDirectory, networkId)
 }
 
-/** @throws StartError for a name that nobody can have */
+/** @throws StartError if the name is invalid */
 function freshIdentity(name: string | null): Identity {
   const secretKey = getRandomValues(new Uint8Array(32))
   if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }

@@ -1,5 +1,8 @@
 // @ts-check
-/** The first file of the plots' thread. A worker thread does not inherit the loader that reads TypeScript; it has to be asked for here. */
+/**
+ * Entry point of the plot thread. A worker thread does not inherit the TypeScript loader, so this
+ * file registers it.
+ */
 import { register } from 'tsx/esm/api'
 
 register()

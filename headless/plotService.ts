@@ -1,4 +1,4 @@
-/** What the server's thread for plots runs. */
+/** Runs in the server's plot thread and exposes a `PlotService` that stores plots on disk. */
 import { join } from 'node:path'
 import { workerData } from 'node:worker_threads'
 import { expose } from 'comlink'

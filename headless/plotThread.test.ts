@@ -23,7 +23,7 @@ const whole = async thread => {
   }
 }
 
-it('S072: a server’s plot is read in a thread of its own, outlives it, and a file that was cut short loses nothing that was whole', async () => {
+it('serves a plot from a worker thread, and recovers it after a restart with a truncated file', async () => {
   expect(await serverPlots(folder, owner, true), 'nothing is kept yet').toBeNull()
   const first = await serverPlots(folder, owner, false)
   expect(await first.thread.open(owner)).toBe('disk')
@@ -42,7 +42,7 @@ it('S072: a server’s plot is read in a thread of its own, outlives it, and a f
   second.end()
 }, 60_000)
 
-it('a server makes the plots that it was started with once', async () => {
+it('creates only the requested plots that do not exist yet', async () => {
   const MIB = 1 << 20
   const said = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const wishesFor = async (bytes, plots, countedBytes = null) => {
@@ -55,7 +55,8 @@ it('a server makes the plots that it was started with once', async () => {
   expect(await wishesFor(MIB, [])).toEqual([{ kind: 'make', bytes: MIB }])
   expect(await wishesFor(MIB, [plot(1, 'whole')])).toEqual([])
   expect(await wishesFor(MIB, [plot(1, 'waiting')])).toEqual([{ kind: 'resume', plot: 'a' }])
-  // More than the largest: several of them, and only what is missing.
+  // A size above the largest plot is split into several plots, and only the missing ones are
+  // created.
   expect(await wishesFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([{ kind: 'make', bytes: 4 * MIB }])
   expect(said).not.toHaveBeenCalled()
   await wishesFor(6 * MIB, [], 2 * MIB)

@@ -1,4 +1,4 @@
-/** The thread that makes and reads a server's plots. */
+/** Starts the worker thread that creates and reads a server's plots. */
 import { stat } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
@@ -15,15 +15,15 @@ import { leavesFor } from '../src/node/plots/plotService'
 import type { PlotThread } from '../src/node/plots/plotService'
 import type { NodeRuntime, OpenedPlots } from '../src/node/runtime'
 
-/** What the thread is begun with. */
+/** The `workerData` of the plot thread. */
 export interface PlotThreadData {
   folder: string
   port: MessagePort
 }
 
 /**
- * @param folder of the server's data
- * @param kept only if this agent has plots there
+ * @param folder the server's data folder
+ * @param onlyIfExisting return null unless this agent already has a plot folder there
  */
 export async function serverPlots(folder: string, owner: Uint8Array, kept: boolean): Promise<OpenedPlots | null> {
   if (kept && !(await stat(join(folder, folderName(owner))).catch(() => null))) return null
@@ -34,10 +34,10 @@ export function beginThread(folder: string): { thread: PlotThread; end: () => vo
   const { port1, port2 } = new MessageChannel()
   const data: PlotThreadData = { folder, port: port2 }
   const worker = new Worker(new URL('./plotEntry.mjs', import.meta.url), { workerData: data, transferList: [port2] })
-  // The process may end while the thread has nothing to do.
+  // The plot thread alone must not keep the process alive.
   worker.unref()
   port1.unref()
-  // What Comlink asks of a port, whose type differs between Node and the browser.
+  // Adapt Node's MessagePort to the browser-style interface that Comlink expects.
   const endpoint: Endpoint = {
     postMessage: message => port1.postMessage(message),
     addEventListener: (_type, listener) => port1.on('message', (data: unknown) => (listener as unknown as (event: { data: unknown }) => void)({ data })),
@@ -46,7 +46,12 @@ export function beginThread(folder: string): { thread: PlotThread; end: () => vo
   return { thread: wrap<PlotThread>(endpoint), end: () => void worker.terminate() }
 }
 
-/** Makes the plots that the server was started with, unless they are there, or as good as there. @param bytes more than the largest plot is kept as several of that size */
+/**
+ * Creates the plots that `--plot` asks for. Existing plots of the right size are reused, and
+ * unfinished ones are resumed.
+ * @param bytes the total size, which is split into several plots if it exceeds the largest plot
+ *   size
+ */
 export async function keepPlot(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
   const found = await node.space(null)
   if (!found.ok) return console.error(`The plot is not made. ${found.message}`)

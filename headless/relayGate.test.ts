@@ -13,7 +13,10 @@ afterEach(() => closing.splice(0).forEach(close => close()))
 const listen = (server: Server | HttpServer): Promise<number> =>
   new Promise(resolve => server.listen(0, '127.0.0.1', () => resolve((server.address() as AddressInfo).port)))
 
-/** Stands for libp2p's listener: shakes hands, keeps the request's head, then sends everything back. */
+/**
+ * A fake libp2p listener that completes the handshake, records the request head and then echoes all
+ * data.
+ */
 async function echoListener(): Promise<{ port: number; heads: string[]; sockets: Set<Socket> }> {
   const heads: string[] = []
   const sockets = new Set<Socket>()
@@ -67,8 +70,8 @@ class Client {
   }
 }
 
-describe('relay gate', () => {
-  it.each(['/', '/relay', '/relay?x=1'])('hands an upgrade at %s to the listener, handshake and all', async path => {
+describe('RelayGate', () => {
+  it.each(['/', '/relay', '/relay?x=1'])('forwards an upgrade at %s to the listener, including the handshake', async path => {
     const listener = await echoListener()
     const { gate, port } = await gateTo(listener.port)
     const client = new Client(port, upgrade(path, 'early'))
@@ -87,14 +90,14 @@ describe('relay gate', () => {
     ['another path', upgrade('/elsewhere'), '404'],
     ['another protocol', upgrade('/').replace('websocket', 'h2c'), '400'],
     ['another method', upgrade('/').replace('GET', 'POST'), '400']
-  ])('refuses %s', async (_, head, status) => {
+  ])('rejects %s', async (_, head, status) => {
     const { port } = await gateTo((await echoListener()).port)
     const client = new Client(port, head)
     await client.says(`HTTP/1.1 ${status}`)
     await client.ends()
   })
 
-  it('answers 503 before the relay is up, and 502 when it is gone', async () => {
+  it('returns 503 before the relay has started, and 502 when it is unreachable', async () => {
     const early = new Client((await gateTo(null)).port, upgrade('/'))
     await early.says('HTTP/1.1 503')
     const gone = createServer()
@@ -105,7 +108,7 @@ describe('relay gate', () => {
     await late.ends()
   })
 
-  it('keeps its limits per address and in all, and frees what was used (S10)', async () => {
+  it('enforces the per-address and total socket limits, and frees capacity on close (S10)', async () => {
     const listener = await echoListener()
     const { port } = await gateTo(listener.port, { maxSocketsPerAddress: 2 })
     const [first, second] = [new Client(port, upgrade('/')), new Client(port, upgrade('/'))]
@@ -120,7 +123,7 @@ describe('relay gate', () => {
     await new Client(small.port, upgrade('/')).says('HTTP/1.1 503')
   })
 
-  it('slows a client down to its rate, and loses nothing', async () => {
+  it('throttles a client to the rate limit without dropping data', async () => {
     const listener = await echoListener()
     const { port } = await gateTo(listener.port, { bytesPerSecond: 200_000, burstBytes: 10_000 })
     const client = new Client(port, upgrade('/'))
@@ -132,11 +135,12 @@ describe('relay gate', () => {
     await vi.waitFor(() => expect(client.text.length - before).toBeGreaterThanOrEqual(bytes), patience(5000))
     client.socket.write('end')
     await client.says('end')
-    // All but the burst must have been waited for before the last word went through.
+    // The last write gets through only after all bytes beyond the burst allowance have been
+    // throttled.
     expect(performance.now() - started).toBeGreaterThan(((bytes - 10_000) / 200_000) * 1000 * 0.8)
   })
 
-  it('ends a silent socket, and all of them when it closes', async () => {
+  it('closes an idle socket, and closes all sockets on shutdown', async () => {
     const listener = await echoListener()
     const silent = new Client((await gateTo(listener.port, { idleTimeoutMs: 1_000 })).port, upgrade('/'))
     await silent.says('101')
@@ -150,7 +154,7 @@ describe('relay gate', () => {
     await vi.waitFor(() => expect(listener.sockets.size).toBe(0), patience(5000))
   })
 
-  it('survives a listener that dies', async () => {
+  it('closes the client socket when the listener resets the connection', async () => {
     const listener = await echoListener()
     const { gate, port } = await gateTo(listener.port)
     const client = new Client(port, upgrade('/'))

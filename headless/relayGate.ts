@@ -1,8 +1,9 @@
 /**
- * Hands WebSocket upgrades on the server's one port to the libp2p listener on loopback, as raw bytes.
+ * Forwards WebSocket upgrades from the server's public port to the libp2p listener on loopback, as
+ * raw bytes.
  *
- * libp2p sees every tab as 127.0.0.1, so the limits per address that it would keep are kept here: how many sockets, how fast, how long
- * silent.
+ * libp2p sees every tab as 127.0.0.1 and cannot apply per-address limits, so this gate enforces the
+ * limits on socket count, bandwidth and idle time.
  */
 import { connect } from 'node:net'
 import type { Socket } from 'node:net'
@@ -19,21 +20,36 @@ export interface RelayLimits {
 }
 
 export const RELAY_LIMITS: RelayLimits = {
-  /** WebSockets at once: as many as the relay keeps reservations for, twice, since a reload overlaps with what it replaces. */
+  /**
+   * Maximum concurrent WebSockets. This is twice the relay's reservation limit, because a reloading
+   * tab briefly overlaps with its old connection.
+   */
   maxSockets: 1_024,
-  /** WebSockets of one address: a classroom behind one router is one address, so this must hold several tabs for each of thirty pupils. */
+  /**
+   * Maximum WebSockets per IP address. A classroom behind one router shares an address, so this
+   * must allow several tabs for each of thirty students.
+   */
   maxSocketsPerAddress: 512,
-  /** What one socket may send to the relay in the long run: gossip of a busy room stays far below, relayed bodies may use it up. */
+  /**
+   * Sustained rate at which one socket may send to the relay. The gossip of a busy room stays far
+   * below it, but relayed block bodies can reach it.
+   */
   bytesPerSecond: 2 * 1024 * 1024,
-  /** What it may send at once before that counts: a node that joins fetches a few range replies of 2 MiB. */
+  /**
+   * Burst allowance before the rate limit applies. A joining node fetches a few range replies of 2
+   * MiB each.
+   */
   burstBytes: 8 * 1024 * 1024,
-  /** Silence after which a socket is closed: every connection is pinged more often than this. */
+  /**
+   * A socket that is idle for this long is closed. Live connections are pinged more often than
+   * this.
+   */
   idleTimeoutMs: 120_000
 }
 
-/** libp2p dials the root of an address; `/relay` is for whoever has a path to choose (proxies). */
+/** libp2p dials the root path. `/relay` is an alias for proxies that route by path. */
 const PATHS = new Set(['/', '/relay'])
-/** A listener on the same machine answers at once or is not there. */
+/** The listener is on this machine, so it either accepts quickly or is down. */
 const CONNECT_TIMEOUT_MS = 5_000
 
 export class RelayGate {
@@ -42,25 +58,27 @@ export class RelayGate {
   private readonly localPorts = new Set<number>()
   private closed = false
 
-  /** @param relayPort the listener's port on loopback, null while it is not up */
+  /** @param relayPort returns the listener's loopback port, or null while it is not running */
   constructor(
     private readonly relayPort: () => number | null,
     private readonly limits: RelayLimits = RELAY_LIMITS
   ) {}
 
-  /** Sockets that are open now. */
+  /** The number of open sockets. */
   get size(): number {
     return this.sockets.size
   }
 
-  /** Whether the connection that reaches the listener from this source port carries a local client. */
+  /**
+   * Whether the connection that reaches the listener from this source port carries a local client.
+   */
   isLocalPort(port: number): boolean {
     return this.localPorts.has(port)
   }
 
-  /** For `server.on('upgrade')`. Answers by HTTP when it refuses. */
+  /** Handles the HTTP server's `upgrade` event. A rejected request gets an HTTP error response. */
   upgrade(request: IncomingMessage, client: Duplex, head: Buffer): void {
-    // Before anything is written: a client that is gone must not take the process with it.
+    // Attach the handler before any write, or a disconnected client would crash the process.
     client.on('error', () => client.destroy())
     const address = request.socket.remoteAddress ?? 'unknown'
     const port = this.relayPort()
@@ -70,7 +88,7 @@ export class RelayGate {
     this.splice(request, client as Socket, head, port)
   }
 
-  /** Ends all sockets and refuses new ones. */
+  /** Closes all sockets and rejects new ones. */
   close(): void {
     this.closed = true
     for (const socket of [...this.sockets.keys()]) socket.destroy()
@@ -104,7 +122,8 @@ export class RelayGate {
     }
     relay.once('connect', () => {
       const sourcePort = relay.localPort!
-      // An entry outlives its socket, because libp2p sees the close later. Ports bound the set.
+      // An entry outlives its socket, because libp2p sees the close later. The number of ports
+      // bounds the set.
       if (isLocal) this.localPorts.add(sourcePort)
       else this.localPorts.delete(sourcePort)
       relay.setTimeout(0)
@@ -116,17 +135,20 @@ export class RelayGate {
     })
     relay.once('timeout', end)
     relay.once('error', () => {
-      // Before a byte of the relay's answer the client still speaks HTTP.
+      // Until the relay has responded, the client still expects an HTTP response.
       if (relay.bytesRead === 0 && !client.destroyed) refuse(client, '502 Bad Gateway')
       end()
     })
-    // What one side has said last is still delivered to the other.
+    // When one side closes, flush its remaining data to the other side before closing that too.
     relay.once('close', () => client.destroySoon())
     client.once('close', () => relay.destroySoon())
   }
 }
 
-/** Copies with back pressure and a token bucket: over the rate the client's socket is simply not read. */
+/**
+ * Forwards data with backpressure and a token bucket. A client that exceeds the rate is paused, and
+ * no data is dropped.
+ */
 function forward(client: Socket, relay: Socket, limits: RelayLimits): void {
   let tokens = limits.burstBytes
   let refilledAt = performance.now()
@@ -145,7 +167,10 @@ function forward(client: Socket, relay: Socket, limits: RelayLimits): void {
   client.once('end', () => relay.end())
 }
 
-/** The request as it came, for the root: headers unchanged, as the handshake's key is among them. */
+/**
+ * Rebuilds the request head for the root path. The headers are unchanged, because they include the
+ * WebSocket handshake key.
+ */
 function requestHead(request: IncomingMessage): string {
   const lines = ['GET / HTTP/1.1']
   for (let i = 0; i + 1 < request.rawHeaders.length; i += 2) lines.push(`${request.rawHeaders[i]}: ${request.rawHeaders[i + 1]}`)

@@ -1,4 +1,7 @@
-/** The real relay behind the real port: what a tab does that got its relay address from /api/bootstrap. */
+/**
+ * Tests the real relay behind the real front server, as a tab uses it with the address from
+ * /api/bootstrap.
+ */
 import '../src/platform/headless/polyfills'
 import { afterEach, expect, it, vi } from 'vitest'
 import type { Network, NetworkHandlers } from '../src/node/ports'
@@ -9,7 +12,7 @@ import { FrontServer } from './frontServer'
 import { RelayGate } from './relayGate'
 
 const NETWORK_ID = 'through-the-front'
-/** Two libp2p nodes with handshakes on two busy cores. */
+/** Allows two libp2p nodes to finish their handshakes on two busy cores. */
 const REACH_MS = 20_000
 
 const closing: (() => Promise<void>)[] = []
@@ -26,7 +29,7 @@ async function started(network: Network): Promise<Network> {
   return network
 }
 
-it('lets two tabs reach the relay and, through it, each other', async () => {
+it('lets two tabs connect to the relay and reach each other through it', async () => {
   const relay = await createRelayNetwork({ secretKey: seed(), networkId: NETWORK_ID, listenPort: 0, announce: [] })
   const gate = new RelayGate(() => relay.listenPort)
   const front = new FrontServer({ files: new Map(), gate, handler: async () => false })

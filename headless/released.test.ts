@@ -1,4 +1,7 @@
-/** The real server and miner open what release 9675733 stored, and keep its HTTP interface. */
+/**
+ * Checks that the server and the miner can open the data of release 9675733 and still provide its
+ * HTTP interface.
+ */
 import '../src/platform/headless/polyfills'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -66,7 +69,9 @@ async function resume(data, final) {
 
 const resumeSample = name => resume(join(unpack(`server/${name}.tar.gz`), 'data'), FINAL_BLOCKS[name])
 
-/** Every field of a JSON value as `path: type`. A null field has no type; array items share a path. */
+/**
+ * Every field of a JSON value as `path: type`. A null field has no type; array items share a path.
+ */
 function fieldsOf(value, path = '') {
   if (value === null) return [path]
   const own = [path, `${path}: ${Array.isArray(value) ? 'array' : typeof value}`]
@@ -74,8 +79,8 @@ function fieldsOf(value, path = '') {
   return [...own, ...Object.entries(value).flatMap(([key, field]) => fieldsOf(field, Array.isArray(value) ? `${path}[]` : `${path}.${key}`))]
 }
 
-describe('server data of 9675733', () => {
-  it('midnight: the chain continues with its class and teacher secret', async () => {
+describe('server data from release 9675733', () => {
+  it('resumes a midnight room with its class and teacher secret', async () => {
     const { secret, get } = await resumeSample('midnight-class')
     expect(secret).toBe('WCQs8ajW8aeV__f4UlRoVw')
     const { board } = await get('/api/class')
@@ -83,12 +88,12 @@ describe('server data of 9675733', () => {
     expect(board.question).toMatchObject({ text: 'Is block 10 final?' })
   })
 
-  it('chaos: the chain continues after its recovery', async () => {
+  it('resumes a chaos room after a recovery checkpoint', async () => {
     const { get } = await resumeSample('chaos-re-anchored')
     expect(await get('/api/status')).toMatchObject({ family: 'chaos', quorum: { validators: 1 } })
   })
 
-  it('spacetime: server and miner keep their plots, and the miner catches up', async () => {
+  it('resumes a spacetime room with the plots of server and miner, and the miner catches up', async () => {
     const { port, get } = await resumeSample('spacetime-plot')
     await expect.poll(async () => (await get('/api/space')).plots, POLL).toMatchObject([{ state: 'whole', bytes: 1081344, mended: 0, registeredAt: 6 }])
 
@@ -102,7 +107,7 @@ describe('server data of 9675733', () => {
     await expect.poll(() => miner.node.status().finalHeight, POLL).toBeGreaterThan(FINAL_BLOCKS['spacetime-plot'].height)
   })
 
-  it('vision: the chain continues and accepts a transaction signed with a released key file', async () => {
+  it('resumes a vision room and accepts a transaction signed with a released key file', async () => {
     const { url, get, networkId } = await resumeSample('vision')
     const [lighthouse, ada] = (await get('/api/agents')).items
     const signed = signTransaction({
@@ -116,7 +121,7 @@ describe('server data of 9675733', () => {
     await expect.poll(async () => (await get('/api/agents')).items[1], POLL).toMatchObject({ name: 'Ada', nonce: Number(ada.nonce) + 1 })
   })
 
-  it('vision: every HTTP field and metric of the release is still served', async () => {
+  it('still serves every HTTP field and metric of the release', async () => {
     const { url, get } = await resumeSample('vision')
     const responses = readdirSync(samplePath('http')).filter(name => name.endsWith('.json'))
     expect(responses).toHaveLength(10)
@@ -136,11 +141,11 @@ describe('server data of 9675733', () => {
   })
 })
 
-describe('files of 9675733', () => {
+describe('files from release 9675733', () => {
   it.each([
     ['vision-with-key.node', {}],
     ['vision-with-sealed-key.node', { QUORUMBLE_PASSPHRASE: PASSPHRASE }]
-  ])('%s is imported with its key, and the chain continues', async (name, environment) => {
+  ])('imports %s with its key and continues the chain', async (name, environment) => {
     const data = scratchFolder()
     await transfer(readOptions(['--data', data, '--import', samplePath(`nodes/${name}`)], environment))
     const { get } = await resume(data, { height: 85, hash: '3adca115c0982cc8b4af6b160890c8069a3279fa253d16d7c2909ac1e0eac035' })
@@ -150,11 +155,11 @@ describe('files of 9675733', () => {
   it.each([
     ['ada.key', 'Ada', 0],
     ['tab.key', 'Comet-13', 26]
-  ])('%s is read with its watermark', (file, name, height) => {
+  ])('reads %s with its watermark', (file, name, height) => {
     expect(readKeyFile(sampleText(`keys/${file}`))).toMatchObject({ ok: true, value: { identity: { name }, promised: { height } } })
   })
 
-  it('the proof verifies', () => {
+  it('verifies the released proof file', () => {
     const parsed = parseProofFile(sampleText('proofs/proof-agent.json'))
     expect(parsed).toMatchObject({ ok: true })
     expect(checkProof(parsed.value, createSyncVerifier({ cache: new VerificationCache(), fast: null }))).toMatchObject({ ok: true, failed: null })

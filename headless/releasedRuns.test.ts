@@ -1,6 +1,7 @@
 /**
- * Runs that release 9675733 recorded still replay. That release had other recovery rules and
- * timers, so a replay compares what does not depend on them and says what it left out.
+ * Checks that runs recorded by release 9675733 still replay. That release had different recovery
+ * rules and timers, so a replay compares only what does not depend on them and reports what it
+ * skipped.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,7 +27,7 @@ it('--relive replays every step of the recording', async () => {
   expect(summary).toContain('Wake-up times were not compared')
 })
 
-it('--relive still finds an effect that was changed in the recording', async () => {
+it('--relive detects an altered effect in the recording', async () => {
   const folder = unpack('server/vision.tar.gz')
   const file = join(folder, 'recording.jsonl')
   const steps = linesOf('recording/vision-life.jsonl.gz').map(line => JSON.parse(line))
@@ -36,7 +37,7 @@ it('--relive still finds an effect that was changed in the recording', async () 
   await expect(relive(readOptions(['--data', join(folder, 'data')], {}), file)).rejects.toThrow(`Step ${changed} of 380`)
 })
 
-it('the exported simulator run replays its faults and holds every invariant', () => {
+it('replays the faults of the exported simulator run without violating an invariant', () => {
   const log = new LogComparison(linesOf('sim/run.jsonl.gz').values())
   const { scenario, plan } = log.run
   const { minFinalHeight } = new Simulation(scenario, { fastVerify: createNodeFast(), vrf: MODEL_VRF }, { log: line => log.compare(line) }, plan).run()
@@ -48,7 +49,7 @@ const links = linesOf('links/lab-links.tsv')
   .slice(1)
   .map(line => line.split('\t'))
 
-it.each(links)('the lab link %s keeps its four words', async (link, words) => {
+it.each(links)('reproduces the four-word digest of the lab link %s', async (link, words) => {
   const lines = await linesOfLink(link, { fastVerify: createNodeFast() }, openSandbox)
   expect(lines.at(-1)).toBe(`four words: ${words}`)
 })

@@ -1,6 +1,7 @@
 /**
- * `--relive`: a recorded life of this server, lived again by a fresh node with the same key. A node is a pure function of what it takes in, so every effect comes out the same,
- * signatures and blocks included; where one does not, the code is another one than then, or the file was changed.
+ * The `--relive` command, which replays a recording of this server on a fresh node with the same
+ * key. A node is a pure function of its inputs, so every effect must match, including signatures
+ * and blocks. A mismatch means that the code or the file has changed.
  */
 import { createSigner } from '../src/core/crypto/ed25519'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
@@ -16,14 +17,17 @@ import { freshServerIdentity, unlockServerKey } from './serverKey'
 const LEGACY_WAKE_UPS = 'Wake-up times were not compared, because the recording was made under earlier recovery rules with other timers.'
 const LEGACY_RECOVERY = 'The recording was made under earlier recovery rules: if it includes a stall or a goodbye, replay it with the release that wrote it.'
 
-/** @returns what came of it, in a sentence @throws StartError for a file that is no recording of this server, or that comes out otherwise */
+/**
+ * @returns a summary for the operator
+ * @throws StartError if the file is not a recording of this server, or the replay diverges
+ */
 export async function relive(options: ServerOptions, file: string): Promise<string> {
   const store = await openStore(options)
   try {
     await unlockServerKey(store, options)
     const { secretKey } = await store.identity(freshServerIdentity)
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-    // What a server that was killed has not finished of its last line is no line of the file.
+    // An incomplete last line, as a killed server leaves behind, is ignored.
     const { core, steps, isLegacy, difference } = play(file, () => playBack(linesInFile(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
     if (difference !== null)
       throw new StartError(

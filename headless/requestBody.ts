@@ -1,7 +1,7 @@
-/** What somebody has sent, as text; a longer one is read no further. */
+/** Reads a request body as text, up to a size limit. */
 import type { IncomingMessage } from 'node:http'
 
-/** @returns null: it is longer than `most` bytes */
+/** @returns null as soon as the body exceeds `maxBytes`, without reading the remainder */
 export async function requestBody(request: IncomingMessage, most: number): Promise<string | null> {
   const parts: Buffer[] = []
   let length = 0

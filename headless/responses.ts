@@ -1,14 +1,17 @@
-/** How the server answers: one place for headers, so that no answer lacks them. */
+/** Helpers that send HTTP responses and add the security headers to each of them. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { StaticFile } from './staticFiles'
 
-/** A year in seconds, the most that caches honour. */
+/** One year, the longest lifetime that caches honour. */
 const FOR_EVER_S = 31_536_000
 
 /**
- * The page runs its own scripts and nothing else. `ws:` and `wss:` stay open because a room's relay may be anywhere; WebAssembly is the
- * hash function. No COOP or COEP: nothing here needs shared memory, and they would keep the page out of other people's frames and links.
- * There is no `frame-ancestors` for the same reason: teachers embed lessons in their course pages.
+ * Allows the page to run only its own scripts. `ws:` and `wss:` are allowed because a room's relay
+ * can be on any host, and WebAssembly is needed for the hash function.
+ *
+ * COOP and COEP are not set, because the page needs no shared memory and they would break embedding
+ * and links from other sites. `frame-ancestors` is omitted for the same reason: teachers embed
+ * lessons in their course pages.
  */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
@@ -19,7 +22,8 @@ const CONTENT_SECURITY_POLICY = [
   "object-src 'none'",
   "base-uri 'none'",
   "form-action 'none'",
-  // The only two makers of trusted strings: Svelte's templates, and the addresses of this page's own workers.
+  // The only two Trusted Types policies cover Svelte's templates and the URLs of the page's own
+  // workers.
   'trusted-types svelte-trusted-html quorumble-worker',
   "require-trusted-types-for 'script'"
 ].join('; ')
@@ -30,7 +34,7 @@ const SECURITY_HEADERS: OutgoingHttpHeaders = {
   'referrer-policy': 'no-referrer'
 }
 
-/** An error as the API tells it: a stable code, a sentence with cause and action. */
+/** An API error, with a stable code and a message that gives the cause and the remedy. */
 export interface ApiError {
   code: string
   message: string
@@ -50,7 +54,10 @@ export function sendError(request: IncomingMessage, response: ServerResponse, st
   sendJson(request, response, status, { code: error.code, message: error.message }, headers)
 }
 
-/** A file with the validators and the encoding that this client can use. */
+/**
+ * Sends a static file with its ETag, compressed if the client accepts gzip. Responds with 304 if
+ * the client's copy is current.
+ */
 export async function sendFile(request: IncomingMessage, response: ServerResponse, file: StaticFile): Promise<void> {
   const packed = acceptsGzip(request) ? await file.gzipped() : null
   const etag = `"${file.etag}${packed ? '-gz' : ''}"`
@@ -68,7 +75,7 @@ export async function sendFile(request: IncomingMessage, response: ServerRespons
   send(request, response, 200, { ...headers, ...encoding, 'content-type': file.type }, packed ?? file.bytes)
 }
 
-/** The page for what is not there. */
+/** Sends the HTML 404 page. */
 export function sendNotFoundPage(request: IncomingMessage, response: ServerResponse, pageIsBuilt: boolean): void {
   const why = pageIsBuilt
     ? '<p>There is nothing at this address.</p><p><a href="/">Open Quorumble</a></p>'

@@ -1,4 +1,4 @@
-/** A real single-validator server continues from its backup, whenever that was taken. */
+/** Checks that a real single-validator server continues from a backup taken at any moment. */
 import '../src/platform/headless/polyfills'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
@@ -43,7 +43,10 @@ async function serve(serverOptions, prepare = () => undefined) {
   return { node, stop, finalises, get: path => fetch(`http://127.0.0.1:${server.port}${path}`) }
 }
 
-/** Runs a server whose disk takes no write after the first one for which `isLast` holds. */
+/**
+ * Runs a server until a store write satisfies `isLast`, drops all later writes, and stops the
+ * server.
+ */
 async function stopAfter(isLast, act = async () => undefined) {
   let isOver = false
   const server = await serve(options('first'), store => {
@@ -61,7 +64,7 @@ async function stopAfter(isLast, act = async () => undefined) {
   await server.stop()
 }
 
-it.each(['propose', 'notarise', 'finalise'])('continues from a backup taken just after a %s row, with the same block', SLOW, async kind => {
+it.each(['propose', 'notarise', 'finalise'])('continues with the same block from a backup taken just after a %s record was stored', SLOW, async kind => {
   let signed
   await stopAfter(row => (signed = row).kind === kind && row.height === 3)
   expect(await backUp('first')).not.toContain('--re-anchor')
@@ -87,7 +90,7 @@ it('continues from a backup taken before a block carries the newest checkpoint',
   await (await serve(options('second'))).finalises(3)
 })
 
-it('shows a pause while its key is silent, and continues after --re-anchor', SLOW, async () => {
+it('reports a pause while the restored key may not vote, and continues after --re-anchor', SLOW, async () => {
   await stopAfter(batch => batch.final?.height === 2)
   // Earlier releases exported only the height up to which the key had signed.
   const store = await openStore(options('first'))

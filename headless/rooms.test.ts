@@ -1,4 +1,6 @@
-/** A real room: a server, a further server that joins it, and scripts that are peers. */
+/**
+ * Tests a real room with one server, further servers that join it, and library scripts as peers.
+ */
 import '../src/platform/headless/polyfills'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -39,7 +41,7 @@ async function until<T>(read: () => Promise<T>, accept: (value: T) => boolean): 
   }
 }
 
-describe('a room of several servers and scripts', () => {
+describe('a room with several servers and scripts', () => {
   let first = ''
   let script: RunningNode
 
@@ -49,7 +51,7 @@ describe('a room of several servers and scripts', () => {
     ending.push(() => script.stop())
   })
 
-  it('has a script as a member that follows the chain, sends, and hears what becomes of it', async () => {
+  it('lets a script follow the chain, submit a transaction and receive events', async () => {
     const server = await get<Status>(`${first}/api/status`)
     const heard: string[] = []
     const end = script.subscribe(({ events }) => heard.push(...events.map(({ text }) => text)))
@@ -67,7 +69,7 @@ describe('a room of several servers and scripts', () => {
     expect((await script.block(1)).ok).toBe(true)
   })
 
-  it('has a further server, which serves the same chain to its own pages', async () => {
+  it('lets a second server join and serve the same chain', async () => {
     const { url } = await serve('second', '--join', first)
     const here = await get<Status>(`${first}/api/status`)
     const there = await until(
@@ -78,12 +80,13 @@ describe('a room of several servers and scripts', () => {
     expect(there.publicKey).not.toBe(here.publicKey)
     const hashes = await Promise.all([first, url].map(each => get<{ hash: string }>(`${each}/api/blocks/${here.finalHeight}`)))
     expect(hashes[0]!.hash).toBe(hashes[1]!.hash)
-    // Who comes by the second one is in the room, too.
+    // An invitation link to the second server leads to the same room, even with trailing
+    // punctuation.
     for (const end of ['', '.', '> ']) expect(await findRoom(`${url}/#/room/${here.networkId}${end}`)).toMatchObject({ networkId: here.networkId })
     expect(await findRoom(`<${url}>.`)).toMatchObject({ networkId: here.networkId })
   })
 
-  it('is reached by an agent over the relays that its file names, too', async () => {
+  it('also connects an agent through the relays listed in its TOML file', async () => {
     const { relays } = await get<{ relays: string[] }>(`${first}/api/bootstrap`)
     const { peerId } = await get<Status>(`${first}/api/status`)
     const { url } = await serve('elsewhere', '--join', first)
@@ -94,7 +97,7 @@ describe('a room of several servers and scripts', () => {
     await expect(agentWith('/no/address')).rejects.toThrow(/under "peers" has no address that can be read/)
   })
 
-  it('refuses in one sentence what is no room', async () => {
+  it('rejects a bad address, an outdated invitation, an invalid name and a data folder that is in use', async () => {
     await expect(findRoom('http://127.0.0.1:1')).rejects.toThrow(/No server answers at http:\/\/127.0.0.1:1.*Start it/)
     await expect(findRoom('http://')).rejects.toThrow(/is no address/)
     await expect(findRoom(`${first}/#/room/${'ab'.repeat(32)}`)).rejects.toThrow(/another room now/)

@@ -1,19 +1,22 @@
-/** Finds the room of another server: what a page learns from the server that it came from, a node asks for by its address. */
+/**
+ * Fetches the genesis and relays of a server's room from its address, as a page does from the
+ * server that delivered it.
+ */
 import { fromHex, toHex } from '../src/core/bytes'
 import { decodeGenesis } from '../src/core/genesis'
 import { networkIdOf } from '../src/core/signing'
 import { StartError } from './options'
 
-/** Of one answer; a server that is starting says so at once. */
+/** Timeout of one request. Even a server that is still starting responds immediately, with 503. */
 const ANSWER_MS = 10_000
-/** A server that is starting is asked again for so long. */
+/** How long to keep retrying while the server is starting, and the delay between attempts. */
 const PATIENCE_MS = 30_000
 const AGAIN_MS = 500
-/** Longest answer that is read, characters: as a page does. */
+/** Maximum response length in characters. The page applies the same limit. */
 const MAX_ANSWER_LENGTH = 1_000_000
 
 export interface Room {
-  /** Hex of the genesis hash. */
+  /** The genesis hash in hex. */
   networkId: string
   genesis: Uint8Array
   /** Multiaddrs of the server's relay. */
@@ -21,8 +24,10 @@ export interface Room {
 }
 
 /**
- * @param address of a server, such as `http://192.168.0.7:8080`, or a link of an invitation to its room
- * @throws StartError when nobody answers there, or it is no Quorumble server
+ * @param address a server address, such as `http://192.168.0.7:8080`, or an invitation link to its
+ *   room
+ * @throws StartError if the server is unreachable, is not a Quorumble server, or no longer hosts
+ *   the room in the link
  */
 export async function findRoom(address: string): Promise<Room> {
   const url = addressOf(address)
@@ -36,8 +41,9 @@ export async function findRoom(address: string): Promise<Room> {
 }
 
 /**
- * The room that several servers share: whoever of them answers leads there, and all of those are kept in touch with.
- * @throws StartError when none answers, or they have different rooms
+ * Finds the room that several servers share. One response is enough, and the result lists the
+ * relays of all servers that responded.
+ * @throws StartError if no server responds, or the servers host different rooms
  */
 export async function findSharedRoom(addresses: readonly string[]): Promise<Room> {
   const answers = await Promise.allSettled(addresses.map(findRoom))
@@ -50,7 +56,7 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
 }
 
 function addressOf(given: string): URL {
-  // Out of a sentence or a mail.
+  // Strip the punctuation around an address that was copied from a sentence or an email.
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
   const whole = /^https?:\/\//i.test(text) ? text : `http://${text}`
   if (!URL.canParse(whole)) throw new StartError(`"${text}" is no address. Give that of a server's page, for example http://127.0.0.1:8080.`)

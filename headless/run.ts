@@ -1,4 +1,7 @@
-/** From the command line to a running server and back: options, banner, signals, exit codes. */
+/**
+ * Runs the server as a process: parses the options, prints the banner, and handles signals and exit
+ * codes.
+ */
 import { whenLeftByNpm } from '../scripts/lib/leftByNpm.mjs'
 import { DATA_DIRECTORY, HELP, readOptions, StartError } from './options'
 import { startServer } from './server'
@@ -6,12 +9,16 @@ import type { OpenNode, RunningServer } from './server'
 import { banner, pageUrls } from './terminal'
 import { version } from './version'
 
-/** Time for the node to sign off and the store to close: whoever waits longer believes that the server hangs, and kills it. */
+/**
+ * Time allowed for the node to shut down and the store to close. After much longer, a process
+ * manager would assume a hang and kill the server.
+ */
 const STOP_TIMEOUT_MS = 8_000
 
 /**
- * Runs until a signal.
- * @param dataDirectory where keys and blocks are unless the person says something else
+ * Starts the server, which runs until the process receives a signal, or runs a one-off command such
+ * as `--export`.
+ * @param dataDirectory the default folder for keys and blocks
  */
 export async function run(openNode: OpenNode, dataDirectory: string = DATA_DIRECTORY): Promise<void> {
   let server: RunningServer | null = null
@@ -29,7 +36,7 @@ export async function run(openNode: OpenNode, dataDirectory: string = DATA_DIREC
   })
 }
 
-/** A StartError is one sentence on stderr, and exit code 1. */
+/** Runs `work`. If it throws a StartError, prints the message to stderr and exits with code 1. */
 export async function inOneSentence(work: () => Promise<void>): Promise<void> {
   try {
     await work()
@@ -40,7 +47,10 @@ export async function inOneSentence(work: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Repeated signals are one: a terminal sends Ctrl-C to the whole group, and `npm start` forwards it once more. */
+/**
+ * Calls `stop` on a shutdown signal and then exits. Repeated signals are ignored, because a
+ * terminal sends Ctrl-C to the whole process group and `npm start` forwards it again.
+ */
 export function onEnd(stop: () => Promise<void>): void {
   let stopping = false
   const end = (): void => {
@@ -60,9 +70,9 @@ export function onEnd(stop: () => Promise<void>): void {
   }
   process.on('SIGINT', end)
   process.on('SIGTERM', end)
-  // `npm start` was killed: nobody could stop this process any more.
+  // Shut down if `npm start` was killed, because this process would otherwise be orphaned.
   process.once('disconnect', end)
   whenLeftByNpm(end)
-  // The listener alone must not keep a process alive that has nothing else to do.
+  // The IPC listener alone must not keep an otherwise idle process alive.
   process.channel?.unref()
 }

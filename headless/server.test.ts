@@ -34,7 +34,10 @@ const options = (parts: { newNetwork?: boolean; port?: number } = {}) => ({
   openKey: false
 })
 
-/** Keeps one genesis in the store, as a node does, and closes it at the end. */
+/**
+ * Opens a fake node that, like a real one, stores a genesis on its first start and closes the store
+ * when it stops.
+ */
 const openWith =
   (genesis: number, seen: (Uint8Array | undefined)[] = []): OpenNode =>
   async store => {
@@ -48,8 +51,8 @@ const openWith =
 
 const dist = (): string => join(root, 'dist')
 
-describe('server', () => {
-  it('is healthy from the moment it is started to the moment it is stopped', async () => {
+describe('startServer', () => {
+  it('reports healthy once started, and stops listening once stopped', async () => {
     const server = await startServer(options(), openWith(1), dist())
     expect((await fetch(`http://127.0.0.1:${server.port}/healthz`)).status).toBe(200)
     expect(server.pageIsBuilt).toBe(false)
@@ -77,7 +80,7 @@ describe('server', () => {
     for (const secret of [null, '']) expect(isTeacher(secret, '')).toBe(false)
   })
 
-  it('answers 503 while the node comes up', async () => {
+  it('returns 503 while the node starts', async () => {
     let port = 0
     const first = await startServer(options(), openWith(1), dist())
     await first.stop()
@@ -95,7 +98,7 @@ describe('server', () => {
     await server.stop()
   })
 
-  it('finds its data again, and puts them aside for a new network', async () => {
+  it('reopens its data after a restart, and sets it aside for a new network', async () => {
     const seen: (Uint8Array | undefined)[] = []
     for (const newNetwork of [false, false, true]) {
       const server = await startServer(options({ newNetwork }), openWith(7, seen), dist())
@@ -105,7 +108,7 @@ describe('server', () => {
     expect((await readdir(join(root, 'data'))).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
   })
 
-  it('says in one sentence that another server holds the data, and lets go of the port', async () => {
+  it('throws a helpful StartError when another server is using the data folder', async () => {
     const first = await startServer(options(), openWith(1), dist())
     const second = startServer(options(), openWith(1), dist())
     await expect(second).rejects.toThrow(StartError)
@@ -113,7 +116,7 @@ describe('server', () => {
     await first.stop()
   })
 
-  it('lets go of the port when the node does not start', async () => {
+  it('releases the port when the node fails to start', async () => {
     const first = await startServer(options(), openWith(1), dist())
     await first.stop()
     const failing = startServer(options({ port: first.port }), () => Promise.reject(new Error('no node')), dist())

@@ -1,4 +1,4 @@
-/** The order in which the parts of the server come up and go down. */
+/** Starts and stops the parts of the server in the correct order. */
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Status } from '../src/bridge/views'
@@ -25,37 +25,40 @@ import { supervise } from './supervisor'
 import { teacherKey } from './teacherKey'
 import { pageUrls } from './terminal'
 
-/** The built page. */
+/**
+ * The folder of the built page. The relative path must also hold in the bundled program, so this
+ * file has to stay one level below the package root.
+ */
 export const DIST = fileURLToPath(new URL('../dist', import.meta.url))
 
-/** A node that runs, and where its WebSocket listener is on loopback. */
+/** A running node and the loopback port of its WebSocket listener. */
 export interface OpenedNode {
   node: HeadlessNode
   relayPort: number
-  /** Left out: this node teaches no class. */
+  /** Lets a class control the node. If omitted, the node cannot host a class. */
   hands?: ClassHands
 }
 
 export type OpenOptions = ServerOptions & Pick<RelayNodeInit, 'isLocalPort'>
 
-/** Starts a node on this store; the node closes the store when it stops. */
+/** Starts a node on this store. The node closes the store when it stops. */
 export type OpenNode = (store: NodeStore, options: OpenOptions) => Promise<OpenedNode>
 
 export interface RunningServer {
   port: number
   networkId: string
-  /** False: only the API answers, with a page that says how to build. */
+  /** If false, only the API works, and other paths explain how to build the page. */
   pageIsBuilt: boolean
-  /** Of the teacher's address. */
+  /** The secret in the teacher's URL. */
   secret: string
-  /** The node signs off, then the port closes. */
+  /** Stops the node and then closes the port. */
   stop(): Promise<void>
 }
 
 /**
- * Takes the port first: whoever starts a second server by mistake learns so before anything is touched. Then the store, then the node;
- * until it is up the API answers 503.
- * @throws StartError
+ * Binds the port first, so that a second server started by mistake fails before it touches any
+ * data. It then opens the store and the node. The API returns 503 until the node is running.
+ * @throws StartError if the port, the store or the node cannot be opened
  */
 export async function startServer(options: ServerOptions, openNode: OpenNode, dist: string = DIST): Promise<RunningServer> {
   let opened: OpenedNode | null = null
@@ -133,7 +136,7 @@ export async function startServer(options: ServerOptions, openNode: OpenNode, di
   }
 }
 
-/** A node that does not start must not keep its store from the next attempt. */
+/** Closes the store if the node fails to start, so that the next attempt can open it. */
 async function openOn(store: NodeStore, options: ServerOptions, openNode: OpenNode): Promise<OpenedNode> {
   try {
     return await openNode(store, options)

@@ -16,7 +16,10 @@ afterEach(async () => {
   await rm(root, { recursive: true, force: true })
 })
 
-/** A start of the server as far as its key: the key that it would run with. */
+/**
+ * Runs only the key handling of a server start.
+ * @returns the secret key that the server would use, in hex
+ */
 async function start(passphrase: string | null, openKey = false, misread: string[] = []): Promise<string> {
   const store = await openLevelStore(join(root, 'node'), null)
   try {
@@ -27,8 +30,8 @@ async function start(passphrase: string | null, openKey = false, misread: string
   }
 }
 
-describe('T085: the key of a server', () => {
-  it('goes under the passphrase at the first start that has one, stays the same key, and is in the open again when asked for', { tags: 'slow' }, async () => {
+describe('server key', () => {
+  it('is encrypted on the first start with a passphrase, stays the same, and is decrypted by --open-key', { tags: 'slow' }, async () => {
     const key = await start(null)
     expect(await start('correct horse')).toBe(key)
     await expect(start(null)).rejects.toThrow(/Lighthouse is under a passphrase.*QUORUMBLE_PASSPHRASE/)
@@ -38,7 +41,7 @@ describe('T085: the key of a server', () => {
     expect(await start(null)).toBe(key)
   })
 
-  it('of a server that begins with a passphrase is in no file of its folder', async () => {
+  it('is never written in plain text if the first start has a passphrase', async () => {
     const key = await start('correct horse')
     for (const name of await readdir(join(root, 'node'))) {
       const bytes = await readFile(join(root, 'node', name))
@@ -46,14 +49,14 @@ describe('T085: the key of a server', () => {
     }
   })
 
-  it('opens with a file however it was saved, also a key that an earlier release has put under what it made of that file', { tags: 'slow' }, async () => {
+  it('unlocks with a passphrase file in any Unicode encoding, even if an earlier release misread that file', { tags: 'slow' }, async () => {
     const file = join(root, 'secret')
     const read = () => readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })!
     for (const saved of ['\ufeffGrüße an alle\n', Buffer.from('\ufeffGrüße an alle\r\n', 'utf16le')]) {
       await writeFile(file, saved)
       const { misread = [], passphrase } = read()
       expect(passphrase).toBe('Grüße an alle')
-      // What 9e61ab7 took for the passphrase.
+      // This is how release 9e61ab7 read the passphrase.
       const earlier = (await readFile(file, 'utf8')).split(/\r?\n/, 1)[0]!
       const key = await start(earlier)
       expect(await start(passphrase, false, [...misread])).toBe(key)
@@ -67,7 +70,7 @@ describe('T085: the key of a server', () => {
     expect(await start('Grüße an alle', false, [...read().misread!])).toBe(key)
   })
 
-  it('has its passphrase from the environment or a file, never both, and a bad one is said at once', async () => {
+  it('takes the passphrase from the environment or a file but not both, and rejects an unusable one', async () => {
     const file = join(root, 'secret')
     await writeFile(file, 'correct horse\nnot this\n')
     expect(readOptions([], { QUORUMBLE_PASSPHRASE_FILE: file })).toMatchObject({ passphrase: 'correct horse', openKey: false })

@@ -1,4 +1,7 @@
-/** The passphrase over a server's own key: whoever starts it with one keeps the key under it from then on, and has to give it at each start. */
+/**
+ * Manages the passphrase of the server's key. A start with a passphrase encrypts the key, and every
+ * later start then requires that passphrase.
+ */
 import { getRandomValues } from 'node:crypto'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../src/core/crypto/seal'
 import { changePassphrase, sealKey, unlockStore } from '../src/node/disk/keyLock'
@@ -8,20 +11,27 @@ import type { ServerOptions } from './options'
 
 /** The name of the server's own agent. */
 const SERVER_NAME = 'Lighthouse'
-/** Length of an Ed25519 seed, bytes. */
+/** Length of an Ed25519 secret key. */
 const SEED_BYTES = 32
 
-/** The agent of a server that starts for the first time. */
+/** Creates the identity of a server on its first start. */
 export const freshServerIdentity = (): Identity => ({ secretKey: getRandomValues(new Uint8Array(SEED_BYTES)), name: SERVER_NAME })
 
 type KeyOptions = Pick<ServerOptions, 'dataDirectory' | 'misread' | 'passphrase'>
 
-/** For commands that only read: the key stays as it lies. @throws StartError */
+/**
+ * Unlocks the key without changing how it is stored.
+ * @returns whether the key is encrypted
+ * @throws StartError if the passphrase is missing or wrong
+ */
 export async function unlockServerKey(store: NodeStore, options: KeyOptions): Promise<boolean> {
   return (await opensWith(store, options)) !== null
 }
 
-/** @returns null: the key is in the open */
+/**
+ * Tries the passphrase and then its legacy variants.
+ * @returns the passphrase that unlocked the key, or null if the key is not encrypted
+ */
 async function opensWith(store: NodeStore, { dataDirectory, misread = [], passphrase }: KeyOptions): Promise<string | null> {
   const opened = await unlockStore(store, passphrase)
   if (opened.ok) return opened.value === null ? null : passphrase
@@ -33,14 +43,17 @@ async function opensWith(store: NodeStore, { dataDirectory, misread = [], passph
   )
 }
 
-/** @throws StartError */
+/**
+ * Unlocks the key, then encrypts or decrypts the stored copy as the options require.
+ * @throws StartError if the passphrase is missing, wrong or too weak
+ */
 export async function openServerKey(store: NodeStore, options: KeyOptions & Pick<ServerOptions, 'openKey'>): Promise<void> {
   const present = await opensWith(store, options)
   const { passphrase, openKey } = options
   if (openKey ? present === null : present === passphrase) return
   const weak = openKey ? null : checkPassphrase(passphrase!)
   if (weak !== null) throw new StartError(weak.detail)
-  // A key that is made now never lies in the open.
+  // A new key is encrypted before it is stored, so it never reaches the disk in plain text.
   await store.identity(freshServerIdentity, made => (openKey ? null : sealKey(made, passphrase!, sealRandom())))
   if (!openKey && present === null && (await store.sealedKey()) !== null) return
   const changed = await changePassphrase(store, present, openKey ? null : passphrase, sealRandom())

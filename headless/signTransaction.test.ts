@@ -11,14 +11,14 @@ const secretKey = new Uint8Array(32).fill(3)
 const key = writeKeyFile({ secretKey, name: 'Ada' }, networkId, { height: 0, promises: 0 })
 
 describe('signing without a node', () => {
-  it('makes the bytes of a transaction by the key and the number that were given', () => {
+  it('encodes a transaction with the given key and nonce', () => {
     const signed = signTransaction({ key, networkId, nonce: 4, intent: { kind: 'transfer', to: 'cd'.repeat(32), amount: '1500', fee: '10' } })
     expect(signed.ok).toBe(true)
     const read = decode(Transaction, fromHex(signed.ok ? signed.value : '')!)
     expect(read).toMatchObject({ ok: true, value: { sender: publicKeyOf(secretKey), nonce: 4, fee: 10n } })
   })
 
-  it('makes a key of its own for a newcomer, another one each time', () => {
+  it('generates a different key each time, and rejects an invalid name or network id', () => {
     const keys = [1, 2].map(() => newKey({ name: 'Ben', networkId }))
     const senders = keys.map(each => {
       const signed = signTransaction({ key: each.ok ? each.value : '', networkId, nonce: 0, intent: { kind: 'register', name: 'Ben' } })
@@ -35,7 +35,7 @@ describe('signing without a node', () => {
     [{ networkId: 'ab' }, 'bad-network'],
     [{ intent: { kind: 'heartbeat' } }, 'needs-node'],
     [{ intent: { kind: 'transfer', to: 'x', amount: '1' } }, 'bad-recipient']
-  ] as const)('refuses %j', (wrong, code) => {
+  ] as const)('rejects %j', (wrong, code) => {
     const signed = signTransaction({ key, networkId, nonce: 0, intent: { kind: 'leave' }, ...wrong } as Parameters<typeof signTransaction>[0])
     expect(signed).toMatchObject({ ok: false, code })
   })

@@ -1,4 +1,7 @@
-/** Signs what `POST /api/transactions` takes, with nothing but a key: no node, no network. */
+/**
+ * Signs transactions for `POST /api/transactions` with a key file alone, without a node or a
+ * network connection.
+ */
 import { getRandomValues } from 'node:crypto'
 import type { Result as ApiResult, TransactionIntent } from '../src/bridge/api'
 import { fromHex, toHex } from '../src/core/bytes'
@@ -12,7 +15,10 @@ import { readKeyFile, writeKeyFile } from '../src/node/disk/keyFile'
 import { payloadOf } from '../src/node/wishes/payloads'
 import { readWish } from '../src/node/wishes/table'
 
-/** What names blocks, or depends on the state: a node has to look. */
+/**
+ * The error for transactions that refer to blocks or depend on the state, which only a node can
+ * build.
+ */
 const BY_A_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'Only a node can sign this, for it depends on the chain. Submit it there.' }
 
 const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'A network id has 64 hex digits; /api/status tells it.' }
@@ -22,7 +28,7 @@ export interface Newcomer {
   networkId: string
 }
 
-/** @returns the text of a key file for somebody who has promised nothing yet */
+/** @returns the text of a key file for a new key that has not signed anything */
 export function newKey({ name, networkId }: Newcomer): ApiResult<string> {
   const checked = checkName(name)
   if (!checked.ok) return { ok: false, code: 'bad-name', message: `This name cannot be used: ${checked.detail}.` }
@@ -35,12 +41,15 @@ export interface Unsigned {
   /** The text of an agent's key file. */
   key: string
   networkId: string
-  /** Of the agent's next transaction, as `/api/agents` tells it; 0 for one that is not registered yet. */
+  /**
+   * The nonce of the agent's next transaction, as `/api/agents` reports it, or 0 for an
+   * unregistered agent.
+   */
   nonce: number
   intent: TransactionIntent
 }
 
-/** @returns the bytes as hex digits */
+/** @returns the signed transaction, hex-encoded */
 export function signTransaction({ key, networkId, nonce, intent }: Unsigned): ApiResult<string> {
   const file = readKeyFile(key)
   if (!file.ok) return { ok: false, code: file.code, message: file.detail }
@@ -52,7 +61,7 @@ export function signTransaction({ key, networkId, nonce, intent }: Unsigned): Ap
   if (!wish.ok) return wish
   const { kind } = wish.value
   if (kind === 'heartbeat' || kind === 'configure' || kind === 'plot' || kind === 'reanchor') return BY_A_NODE
-  // Of the kinds that are left none names a block or an epoch.
+  // None of the remaining kinds refers to a block or an epoch, so placeholders are safe here.
   const composed = payloadOf(wish.value, null as unknown as BlockEntry, 0)
   if (!composed.ok) return { ok: false, code: composed.code, message: composed.detail }
   const { transaction, fee = 0n, payload } = composed.value

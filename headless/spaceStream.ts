@@ -1,19 +1,25 @@
-/** An agent's plots as server-sent events: one at once, and another whenever something has changed. */
+/**
+ * Streams the status of the node's plots as server-sent events: one immediately, and one after each
+ * change.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { HeadlessNode } from './node'
 
-/** Between two looks, ms. */
+/** How often the plot status is read. */
 const LOOK_MS = 1000
-/** A connection on which nothing happens for longer is closed by the server and by what lies between. */
+/**
+ * Interval of keep-alive comments, since the server and proxies close connections that stay idle
+ * for longer.
+ */
 const SIGN_OF_LIFE_MS = 15_000
-/** Listeners at once: each costs a look a second. */
+/** Maximum concurrent streams. Each one costs a status read per second. */
 const MAX_LISTENERS = 32
 
 let listeners = 0
 
 export const wantsEvents = ({ headers }: IncomingMessage): boolean => headers.accept?.includes('text/event-stream') === true
 
-/** @returns false when there are too many already */
+/** @returns false, without responding, if too many streams are open */
 export function streamSpace(response: ServerResponse, node: HeadlessNode): boolean {
   if (listeners >= MAX_LISTENERS) return false
   listeners++

@@ -1,6 +1,6 @@
 /**
- * The built page, held in memory. Only what was found in the folder at the start can be asked for by its exact name, so no path, however
- * spelled, leads out of it.
+ * Loads the built page into memory. Only files found at start-up can be requested, by their exact
+ * path, so path traversal is impossible.
  */
 import { createHash } from 'node:crypto'
 import { readdir, readFile, stat } from 'node:fs/promises'
@@ -8,11 +8,11 @@ import { extname, join, relative, sep } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 
-/** The page has some dozens of files; more than this is not a build of ours. */
+/** The page has a few dozen files, so a folder with more than this is not a Quorumble build. */
 const MAX_FILES = 2_000
-/** All of them together, in memory. The page is a few megabytes. */
+/** Limits the total size of the files held in memory. The page is a few megabytes. */
 const MAX_BYTES = 64 * 1024 * 1024
-/** Smaller than this gzip makes it larger or saves less than one packet. */
+/** Below this size, gzip enlarges a file or saves less than one packet. */
 const MIN_GZIP_BYTES = 512
 
 const TYPES: Record<string, string> = {
@@ -31,25 +31,29 @@ const TYPES: Record<string, string> = {
   '.woff2': 'font/woff2',
   '.txt': 'text/plain; charset=utf-8'
 }
-/** Already compressed. */
+/** These formats are already compressed. */
 const PACKED = new Set(['.png', '.jpg', '.webp', '.woff2', '.ico'])
-/** Vite puts a hash of the content into the names of everything below assets/. */
+/** Vite puts a content hash into the name of every file under assets/. */
 const HASHED = /^\/assets\/.+-[\w-]{8,}\.\w+$/
 
 export interface StaticFile {
   bytes: Buffer
   type: string
-  /** Strong validator without quotes; the gzip variant adds a suffix. */
+  /** A strong ETag without quotes. The gzip variant adds a suffix. */
   etag: string
-  /** May be kept for ever: another content has another name. */
+  /** True if the name contains a content hash, so the file can be cached indefinitely. */
   immutable: boolean
-  /** The gzip variant, made at the first request; null when not worth it. */
+  /**
+   * Returns the gzip variant, which is created on first use, or null if compression is not
+   * worthwhile.
+   */
   gzipped: () => Promise<Buffer | null>
 }
 
 /**
- * @returns files by URL path ('/' is the page itself); empty when the folder is not there
- * @throws Error when the folder is no build of ours (MAX_FILES, MAX_BYTES)
+ * @returns the files by URL path ('/' maps to index.html), or an empty map if the folder does not
+ *   exist
+ * @throws Error if the folder exceeds `MAX_FILES` or `MAX_BYTES`
  */
 export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<string, StaticFile>> {
   const files = new Map<string, StaticFile>()
@@ -66,7 +70,10 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
   return files
 }
 
-/** Files without links and dot names: build manifests and the like are nobody's business. */
+/**
+ * Lists regular files recursively. Skips symbolic links and dotfiles, such as the build manifest,
+ * which must not be served.
+ */
 async function list(folder: string): Promise<string[]> {
   const there = await stat(folder).catch(() => null)
   if (!there?.isDirectory()) return []

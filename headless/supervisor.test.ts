@@ -1,4 +1,7 @@
-/** A real server whose node reports a pause on demand. Real pauses are in restore.test.ts and src/sim. */
+/**
+ * Tests a real server whose node is mocked to report a pause. restore.test.ts and src/sim cover
+ * real pauses.
+ */
 import '../src/platform/headless/polyfills'
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -56,7 +59,7 @@ describe('an unattended server', () => {
     expect(shouldStartNewRoom(null, NEW_ROOM_AFTER_MS)).toBe(false)
   })
 
-  it('replaces only its own room, unless that is by invitation or the operator objects', () => {
+  it('replaces only its own room, and not an invited room or with --no-auto-new-room', () => {
     const options = (...args) => readOptions(args, {})
     expect(mayReplaceRoom(own, options())).toBe(true)
     expect(mayReplaceRoom(own, options('--no-auto-new-room'))).toBe(false)
@@ -66,7 +69,7 @@ describe('an unattended server', () => {
     expect(mayReplaceRoom({ ...own, room: { ...own.room, membership: 'invited' } }, options())).toBe(false)
   })
 
-  it('waits for the class to end', () => {
+  it('waits for the class to end before replacing the room', () => {
     vi.useFakeTimers()
     const host = { isClassRunning: vi.fn(() => true), replaceRoom: vi.fn() }
     const end = supervise({ node: { status: () => ({ ...own, paused, at: NEW_ROOM_AFTER_MS }) } }, readOptions([], {}), host)
@@ -115,7 +118,7 @@ describe('an unattended server', () => {
   })
 })
 
-describe('the terminal', () => {
+describe('operator messages', () => {
   it('reports a pause and its end once each, with both choices and without control characters', () => {
     const reporter = new PauseReporter(() => true)
     const status = { ...own, paused: { ...paused, missing: [{ name: 'A\u001b[2J\u202e\u009b\nda' }, { name: 'Zoë' }] } }
@@ -142,7 +145,7 @@ describe('the terminal', () => {
 })
 
 describe('recovery options', () => {
-  it('reach the node, and are refused if the stored room forbids them', async () => {
+  it('are passed to the node, and rejected if the stored room forbids them', async () => {
     const data = scratchFolder()
     const server = await serve(data, '--membership', 'invited', '--recovery', 'none')
     expect((await (await server.get('/api/status')).json()).room.recovery).toBe('none')

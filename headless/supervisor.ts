@@ -1,4 +1,6 @@
-/** Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room. */
+/**
+ * Watches one room for the operator: reports pauses, runs `--re-anchor` and asks for a new room.
+ */
 import type { ClassHands } from '../src/node/classroom/classHost'
 import type { Status } from '../src/bridge/views'
 import { shouldStartNewRoom } from '../src/node/recovery/newRoomPolicy'

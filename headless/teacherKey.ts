@@ -1,11 +1,14 @@
-/** The secret of the teacher's address. It lies in the data folder, so that the address outlives a restart and the next class. */
+/**
+ * Manages the secret in the teacher's URL. It is stored in the data folder, so the URL stays valid
+ * across restarts and classes.
+ */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 const FILE = 'teacher'
 const SECRET = /^[\w-]{22}$/
-/** Nobody guesses it, and it can still be copied by hand. */
+/** Long enough to be unguessable, and short enough to copy by hand. */
 const SECRET_BYTES = 16
 
 export async function teacherKey(dataDirectory: string): Promise<string> {

@@ -6,7 +6,7 @@ const URL = 'http://192.168.1.20:8080/'
 const wide = { isTTY: true, columns: 120, forceQr: false }
 const piped = { isTTY: false, columns: 0, forceQr: false }
 
-describe('page addresses', () => {
+describe('pageUrls', () => {
   const interfaces = {
     lo: [{ address: '127.0.0.1', family: 'IPv4', internal: true }],
     eth0: [
@@ -15,17 +15,17 @@ describe('page addresses', () => {
     ]
   } as unknown as Parameters<typeof pageUrls>[2]
 
-  it('are those of the local network first when everybody may come in', () => {
+  it('lists local network addresses first when listening on all interfaces', () => {
     expect(pageUrls('0.0.0.0', 8080, interfaces)).toEqual([URL, 'http://127.0.0.1:8080/'])
   })
-  it('are the one that was asked for otherwise', () => {
+  it('lists only the given host when listening on one address', () => {
     expect(pageUrls('127.0.0.1', 8080, interfaces)).toEqual(['http://127.0.0.1:8080/'])
     expect(pageUrls('::1', 8080, interfaces)).toEqual(['http://[::1]:8080/'])
   })
 })
 
 describe('QR code', () => {
-  it('holds every module of the code, two to a character', () => {
+  it('renders every module, two per character', () => {
     const lines = (qrCode(URL, { ...piped, forceQr: true }) ?? '').split('\n')
     const modules = lines.flatMap(line => {
       const characters = Array.from(line)
@@ -37,7 +37,7 @@ describe('QR code', () => {
   it('is black on white on a terminal of any theme', () => {
     expect(qrCode(URL, wide)).toContain('\u001b[30;107m')
   })
-  it('is left out where it would wrap, and where nobody looks', () => {
+  it('is omitted when the terminal is too narrow or the output is piped', () => {
     expect(qrCode(URL, { ...wide, columns: 20 })).toBeNull()
     expect(qrCode(URL, piped)).toBeNull()
   })
@@ -46,12 +46,12 @@ describe('QR code', () => {
 describe('banner', () => {
   const init = { urls: ['http://127.0.0.1:8080/'], dataDirectory: './data', networkId: 'ab'.repeat(32), pageIsBuilt: true }
 
-  it('says where, what and how to stop', () => {
+  it('shows the URL, the network, the data folder and how to stop', () => {
     const text = banner(init, piped)
     for (const part of ['http://127.0.0.1:8080/', 'abababababababab', './data', 'Ctrl-C', '--host 0.0.0.0']) expect(text).toContain(part)
     expect(text).not.toContain('npm run build')
   })
-  it('says what is missing', () => {
+  it('explains how to build the page when it is missing', () => {
     expect(banner({ ...init, pageIsBuilt: false }, piped)).toContain('npm run build')
   })
 })

@@ -1,20 +1,23 @@
-/** What the terminal says at the start. */
+/** Formats the start-up banner and its QR code for the terminal. */
 import { networkInterfaces } from 'node:os'
 import type { NetworkInterfaceInfo } from 'node:os'
 import { encodeQR } from 'qr'
 
-/** Light modules around the code; the standard asks for four, two are enough for every phone tried on a dark terminal with a light frame. */
+/**
+ * Width of the quiet zone in modules. The standard requires four, but two worked with every phone
+ * tested on a dark terminal.
+ */
 const QR_BORDER = 2
 const ANY_HOST = new Set(['0.0.0.0', '::'])
 
 export interface Terminal {
   isTTY: boolean
   columns: number
-  /** QR=1: also where the output is no terminal. */
+  /** Set by QR=1 to print the code even if the output is not a terminal. */
   forceQr: boolean
 }
 
-/** The addresses under which the page can be opened, the one to hand around first. */
+/** Returns the URLs at which the page can be opened. The first is the best one to share. */
 export function pageUrls(host: string, port: number, interfaces: NodeJS.Dict<NetworkInterfaceInfo[]> = networkInterfaces()): string[] {
   const url = (name: string): string => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`
   if (!ANY_HOST.has(host)) return [url(host)]
@@ -23,7 +26,11 @@ export function pageUrls(host: string, port: number, interfaces: NodeJS.Dict<Net
   return [...reachable, '127.0.0.1'].map(url)
 }
 
-/** Two modules per character, black on white whatever the terminal's theme. @returns null when the terminal is too narrow, or is none */
+/**
+ * Renders a QR code with two modules per character, in black on white regardless of the terminal's
+ * theme.
+ * @returns null if the terminal is too narrow or the output is not a terminal
+ */
 export function qrCode(url: string, terminal: Terminal): string | null {
   if (!terminal.isTTY && !terminal.forceQr) return null
   const rows = encodeQR(url, 'raw', { border: QR_BORDER, ecc: 'low' })
@@ -39,7 +46,7 @@ export function qrCode(url: string, terminal: Terminal): string | null {
 
 const halfBlock = (upper: boolean, lower: boolean): string => (upper ? (lower ? '█' : '▀') : lower ? '▄' : ' ')
 
-/** All that a person needs to know when the server is up. */
+/** Returns the text that is printed once the server is running. */
 export function banner(
   init: { urls: readonly string[]; dataDirectory: string; networkId: string; pageIsBuilt: boolean; secret: string },
   terminal: Terminal

@@ -16,12 +16,12 @@ async function saved(content: string | Uint8Array): Promise<string> {
   return path
 }
 
-it('a key is read as Windows saves it, and refused where its letters cannot be told', async () => {
+it('reads a UTF-16 file saved by Windows, and rejects a legacy encoding', async () => {
   expect(await textIn(await saved(Buffer.from('\uFEFF{ "name": "Zoë" }\r\n', 'utf16le')))).toBe('{ "name": "Zoë" }\n')
   await expect(textIn(await saved(Buffer.from('{ "name": "Zoë" }', 'latin1')))).rejects.toThrow(/miner.key is saved in an old encoding/)
 })
 
-it('a file is asked for its size before it is read, and one that is not there may be made', async () => {
+it('rejects an oversized file before reading it, and distinguishes a missing file from an unreadable one', async () => {
   const path = await saved('')
   await truncate(path, 2 ** 40)
   await expect(textOf(path)).rejects.toThrow('larger than 1 MiB')

@@ -1,14 +1,17 @@
-/** The text of a small file that somebody has named on the command line or in settings: their own words, saved by whatever program they have. */
+/**
+ * Reads small text files that the operator names on the command line or in settings, in any Unicode
+ * encoding that editors commonly save.
+ */
 import { readFile, stat } from 'node:fs/promises'
 import { fileText, notUnicode } from '../src/bridge/fileText'
 import { StartError } from './options'
 
-/** Longest file that is read, bytes: a configuration, a script and a key are far shorter. */
+/** Maximum file size. Configurations, scripts and keys are far smaller. */
 const MAX_FILE_BYTES = 1024 * 1024
 
 /**
- * @returns null where there is none
- * @throws StartError
+ * @returns null if the file does not exist
+ * @throws StartError if the file is unreadable, too large or in a legacy encoding
  */
 export async function textIn(file: string): Promise<string | null> {
   try {
@@ -24,7 +27,7 @@ export async function textIn(file: string): Promise<string | null> {
   }
 }
 
-/** @throws StartError also where there is none */
+/** Like `readOptionalTextFile`, but also throws a StartError if the file does not exist. */
 export async function textOf(file: string): Promise<string> {
   const text = await textIn(file)
   if (text === null) throw new StartError(`${file} cannot be read (ENOENT). Look at its name.`)

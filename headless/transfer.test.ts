@@ -19,7 +19,10 @@ const options = (name: string, ...more: string[]) => readOptions(['--data', path
 const file = path('node.file')
 afterAll(() => rmSync(folder, { recursive: true }))
 
-/** A server that was started once. */
+/**
+ * Creates the data folder of a server that has been started once.
+ * @returns its secret key
+ */
 async function withRoom(name: string) {
   const store = await openStore(options(name))
   const { secretKey } = await store.identity(freshServerIdentity)
@@ -41,7 +44,7 @@ beforeAll(async () => {
   await transfer(options('first', '--export', file, '--with-key'))
 })
 
-it('a node does not go over another room, whose key nobody is told to erase', async () => {
+it('does not import over a different room, and keeps its key, unless --new-network sets it aside', async () => {
   const key = await withRoom('another')
   const refused = await transfer(options('another', '--import', file)).catch((error: unknown) => error)
   expect(refused).toBeInstanceOf(StartError)
@@ -53,7 +56,7 @@ it('a node does not go over another room, whose key nobody is told to erase', as
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })
 
-it('a node that was stopped in the middle of a block takes its votes along', async () => {
+it('transfers the vote records of a node that was stopped in the middle of a round', async () => {
   const row = { kind: 'notarise', height: 1, hash: 'aa'.repeat(32), parent: 'bb'.repeat(32) } as const
   const store = await openStore(options('first'))
   await store.castVote(row, [])
@@ -65,7 +68,7 @@ it('a node that was stopped in the middle of a block takes its votes along', asy
   await moved.close()
 })
 
-it('a file that is no node, however large, is refused before anything is put aside', async () => {
+it('rejects an invalid or oversized file before setting any room aside', async () => {
   await withRoom('kept')
   const wrong = path('wrong')
   writeFileSync(wrong, 'no node')
@@ -79,7 +82,7 @@ it('a file that is no node, however large, is refused before anything is put asi
   expect(readdirSync(path('kept')).filter(name => name.startsWith('node-until-'))).toEqual([])
 })
 
-it('a recording makes its folder, and is refused at once where there can be none', () => {
+it('creates the folder of a recording, and fails immediately if the file cannot be created', () => {
   const life = path('lives/today/server.jsonl')
   writeDown(life)
   expect(existsSync(life)).toBe(true)

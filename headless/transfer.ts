@@ -1,4 +1,7 @@
-/** `--export` and `--import`: the whole node of the data folder out to a file, or in from one, without being a server meanwhile. */
+/**
+ * The `--export` and `--import` commands, which copy the whole node between the data folder and a
+ * file without starting the server.
+ */
 import { open, readFile, rename, rm, stat } from 'node:fs/promises'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createAsyncVerifier } from '../src/core/crypto/verifier'
@@ -14,11 +17,15 @@ import type { ServerOptions } from './options'
 import { openStore } from './server'
 import { freshServerIdentity, sealRandom, unlockServerKey } from './serverKey'
 
-/** @returns what was done, in a sentence @throws StartError */
+/**
+ * @returns a summary for the operator
+ * @throws StartError if the file or the store cannot be used
+ */
 export async function transfer(options: ServerOptions): Promise<string> {
   const { file, ...wish } = options.transfer!
   try {
-    // Before the store is opened: a file that is refused has put no old data aside.
+    // Validate the file before opening the store, so that a rejected file does not cause the old
+    // room to be set aside.
     const contents = wish.kind === 'import' ? await contentsOf(file, options) : null
     const store = await openStore(options)
     try {
@@ -38,7 +45,8 @@ export async function transfer(options: ServerOptions): Promise<string> {
 async function exportTo(store: NodeStore, file: string, withKey: boolean, passphrase: string | null): Promise<string> {
   const bytes = await exportNode(store, keyChoice(withKey, passphrase))
   if (!bytes.ok) throw new StartError(bytes.detail)
-  // Whole or not at all, and safe on the disk before it is told.
+  // Write to a temporary file and sync it, so that the export is atomic and on disk before success
+  // is reported.
   const part = `${file}.part`
   const handle = await open(part, 'w', 0o600)
   try {
@@ -77,7 +85,10 @@ async function contentsOf(file: string, { misread = [], passphrase }: ServerOpti
   return contents.value
 }
 
-/** @param sealed the key of the data folder is under the passphrase, and so will be the one that takes its place */
+/**
+ * @param sealed whether the key in the data folder is encrypted, in which case the imported key is
+ *   encrypted too
+ */
 async function takeIn(store: NodeStore, contents: NodeContents, { dataDirectory, passphrase }: ServerOptions, sealed: boolean): Promise<string> {
   await store.init(contents.genesis).catch((error: unknown) => {
     if ((error as StoreError).code !== 'damaged') throw error

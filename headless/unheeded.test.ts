@@ -6,19 +6,19 @@ const KEY = 'ab'.repeat(32)
 const ROOM = { membership: 'invited', authority: { publicKey: KEY }, leakAfter: null, carriesOn: true, blockIntervalMs: 2000 } as const
 const told = (...args: string[]) => unheeded(ROOM, readOptions(args, {})!)
 
-it('what an old network cannot heed is told, with what holds instead', () => {
+it('warns about options that a stored room ignores, and shows the current values', () => {
   expect(told('--membership', 'open')).toMatch(/--membership open \(here: invited\).*--new-network/)
   expect(told('--leak', '40', '--block-interval', '500')).toMatch(/--leak 40 \(here: none\) and --block-interval 500 \(here: 2000\).*The pace alone changes/)
   expect(told('--authority', '01'.repeat(32))).toContain(`here: ${KEY}`)
   expect(told('--no-carry-on')).toContain('without --no-carry-on. Add --new-network')
 })
 
-it('so is what the room of another server cannot heed', () =>
+it('warns about options that the room of another server ignores', () =>
   expect(told('--join', 'http://class:1', '--membership', 'open')).toBe(
     'The room at http://class:1 stays as it was opened, without --membership open (here: invited).'
   ))
 
-it('a server that is started again as the first time says nothing', () => {
+it('does not warn when the options match the room or request a family change', () => {
   expect(told()).toBeNull()
   expect(told('--membership', 'invited', '--authority', KEY, '--block-interval', '2000')).toBeNull()
   expect(told('--family', 'vision', '--block-interval', '500')).toBeNull()

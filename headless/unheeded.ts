@@ -1,17 +1,25 @@
-/** Options that only a new network can heed, given to a server that opens none: its data folder has one already, or it joins another server's. */
+/**
+ * Warns about options that apply only to a new room when the server reopens a stored room or joins
+ * another server's.
+ */
 import type { RoomRules } from '../src/bridge/views'
 import type { ServerOptions } from './options'
 
 type Asked = Pick<ServerOptions, 'membership' | 'authority' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs' | 'family' | 'join'>
 type Ruling = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockIntervalMs'> & { authority: { publicKey: string } | null }
 
-/** @returns a sentence about what stays otherwise than asked, or null. The server goes on all the same: it may be started again and again with the options of its first time. */
+/**
+ * Ignored options are not an error, because a server is often restarted with the options of its
+ * first start.
+ * @returns a warning about the options that differ from the room's rules, or null if there are none
+ */
 export function unheeded(room: Ruling, { membership, authority, leakAfter, carriesOn, blockIntervalMs, family, join }: Asked): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
     ['membership', membership, room.membership],
     ['authority', authority, room.authority?.publicKey ?? 'nobody'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],
-    // With a family it is a change, and the chain decides.
+    // Together with --family, the interval is submitted to the chain as a rule change, so it is not
+    // ignored.
     ['block-interval', family === null ? blockIntervalMs : null, room.blockIntervalMs]
   ]
   const left = options.filter(([, asked, ruling]) => asked !== null && asked !== ruling)

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { userFolder } from './userFolder'
 
-describe('the folder of an installed server', () => {
+describe('userFolder', () => {
   it.each([
     ['linux', {}, '/home/ada/.local/share/quorumble'],
     ['linux', { XDG_DATA_HOME: '/srv/ada' }, '/srv/ada/quorumble'],
     ['linux', { XDG_DATA_HOME: 'relative' }, '/home/ada/.local/share/quorumble'],
     ['darwin', {}, '/home/ada/Library/Application Support/Quorumble']
-  ] as const)('is where %s keeps it, with %j', (platform, env, folder) => {
+  ] as const)('follows the %s convention with the environment %j', (platform, env, folder) => {
     expect(userFolder(env, platform, '/home/ada')).toBe(folder)
   })
 
-  it('is where Windows keeps it', () => {
+  it('follows the Windows convention', () => {
     expect(userFolder({ LOCALAPPDATA: 'D:\\local' }, 'win32', 'C:\\Users\\ada')).toBe('D:\\local\\Quorumble')
     expect(userFolder({}, 'win32', 'C:\\Users\\ada')).toBe('C:\\Users\\ada\\AppData\\Local\\Quorumble')
   })

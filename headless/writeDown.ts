@@ -1,12 +1,13 @@
-/** `--record`: all that the node takes in goes into a file, line by line. */
+/** Implements `--record`, which writes every input of the node to a file, one per line. */
 import { createWriteStream, existsSync, mkdirSync, openSync, renameSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createRecorder } from '../src/sim/record'
 import { StartError } from './options'
 
 /**
- * Lines go to the file as they come: a server that is killed leaves all but the last ones. An earlier life under this name is put aside: it may be the one that somebody needs.
- * @throws StartError where there can be no such file
+ * Streams lines to the file as they occur, so a killed server loses only the last few. An existing
+ * recording with the same name is renamed instead of overwritten, since it may still be needed.
+ * @throws StartError if the file cannot be created
  */
 export function writeDown(file: string): ReturnType<typeof createRecorder> {
   const stream = createWriteStream(file, { fd: openNew(file) })

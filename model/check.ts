@@ -1,4 +1,6 @@
-/** `npm run model [-- NAME ...]` runs every check of the model, or the named ones. See README.md. */
+/**
+ * `npm run model [-- NAME ...]` runs every check of the model, or the named ones. See README.md.
+ */
 import { ensureSpin } from '../scripts/lib/spin.mjs'
 import { BUGS, CONFIGURATIONS } from './configurations'
 import type { Configuration } from './configurations'
@@ -10,7 +12,7 @@ import type { TraceScenario } from './traces'
 interface Check {
   name: string
   claim: string
-  /** The spin options that print the steps again. */
+  /** The spin options that replay the steps of this check. */
   replay: string
   run: (name: string) => { ok: boolean; detail: string }
 }
@@ -54,7 +56,10 @@ function traceChecks(scenario: TraceScenario): Check[] {
   return [original, ...corrupted]
 }
 
-/** The simulator throws when one of its own invariants breaks. */
+/**
+ * Runs a check and reports an exception as a failure. The simulator throws when one of its own
+ * invariants is violated.
+ */
 function outcomeOf({ name, run }: Check): ReturnType<Check['run']> {
   try {
     return run(name)

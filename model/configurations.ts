@@ -21,16 +21,23 @@ export interface Configuration extends Network {
   name: string
   /** The sets that a checkpoint may name. */
   newSets: readonly NodeSet[]
-  /** The authority recovers in rounds up to this one. search.pml supports 2 rounds and 2 checkpoints. */
+  /**
+   * The authority recovers in rounds up to this one. search.pml supports 2 rounds and 2
+   * checkpoints.
+   */
   lastRecoveryRound: 0 | 1 | 2
-  /** The nodes that may say goodbye and return. */
+  /** The nodes that may send a goodbye and return. */
   leavers?: NodeSet
-  /** Whether the authority can lose its memory. Every configuration covers restarts of other nodes. */
+  /**
+   * Whether the authority can lose its memory. Every configuration covers restarts of other nodes.
+   */
   restarts?: boolean
   bugs: readonly Bug[]
 }
 
-/** The shortest epochs, so that a set change and the expiry of an abstention fit into three heights. */
+/**
+ * The shortest epochs, so that a set change and the expiry of an abstention fit into three heights.
+ */
 const BASE = { mode: 'crash-safe', epochLength: 1, lookahead: 1, checkpoints: 1, lastRecoveryRound: 1 } as const
 const FOUR = [0, 1, 2, 3]
 
@@ -41,7 +48,8 @@ export const CONFIGURATIONS: readonly Configuration[] = [
     weights: [1, 1, 1, 1],
     byzantine: true,
     initialSets: [FOUR],
-    // Two branches of three blocks with a further fork at height 2. Block 1 changes the set of height 3.
+    // Two branches of three blocks with a further fork at height 2. Block 1 changes the set of
+    // height 3.
     blocks: [{ parent: 0, elects: [0, 1] }, { parent: 0 }, { parent: 1 }, { parent: 1 }, { parent: 2 }, { parent: 3 }, { parent: 5 }],
     checkpoints: 0,
     lastRecoveryRound: 0,

@@ -23,7 +23,7 @@ export interface Network {
   /** The sets that the root has decided, from height 1 on. The last one repeats. */
   initialSets: readonly NodeSet[]
   blocks: readonly Block[]
-  /** The largest number of checkpoints. */
+  /** The maximum number of checkpoints. */
   checkpoints: number
 }
 
@@ -42,7 +42,7 @@ export function parametersHeader(network: Network, more: Record<string, number> 
     EPOCH_LENGTH: network.epochLength,
     LOOKAHEAD: network.lookahead,
     BLOCKS: heights.length,
-    // The root's height, and the round after the highest block.
+    // The two extra heights are the root's and the round after the highest block.
     HEIGHTS: Math.max(...heights) + 2,
     CHECKPOINTS: network.checkpoints,
     'INITIAL_SET(h)': masks.slice(0, -1).reduceRight((later, mask, index) => `((h) == ${index + 1} -> ${mask} : ${later})`, String(masks.at(-1))),

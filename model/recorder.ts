@@ -26,7 +26,10 @@ const AUTHORITY = 0
 /** The model keeps block numbers in a byte, and its loops count one past the last. */
 const MAX_BLOCKS = 254
 
-/** Attach it before any time passes. Crashes must keep all writes, since a row counts when it is handed to the store. */
+/**
+ * Attach the recorder before any time passes. Crashes must preserve all writes, because a vote is
+ * recorded as soon as it is passed to the store.
+ */
 export class Recorder {
   readonly #events: TraceEvent[] = []
   readonly #blocks: Block[] = []
@@ -55,7 +58,8 @@ export class Recorder {
       this.#goodbyes.delete(node)
       this.#events.push(['RELEASE', node, 0, 0])
     }
-    // Votes are recorded in the order of their rows, because they are published a write later.
+    // Record votes in the order in which they are stored, because a node publishes them only after
+    // the write.
     for (const { index, store } of sim.nodes) {
       const castVote = store.castVote.bind(store)
       store.castVote = (row, ...others) => {
@@ -89,7 +93,7 @@ export class Recorder {
   #onRow(node: number, { kind, hash }: VoteRow): void {
     if (kind === 'notarise' || kind === 'finalise') {
       const event = [kind === 'notarise' ? 'NOTARISE' : 'FINALISE', node, this.#numberOf(hash), 0] as const
-      // A node repeats its votes after a checkpoint, which promises nothing new.
+      // A node repeats its votes after a checkpoint. A repeated vote is not a new event.
       if (!this.#events.some(earlier => earlier.join() === event.join())) this.#events.push(event)
     }
     // The model derives the authority's own abstention from its votes.

@@ -1,4 +1,4 @@
-/** Runs spin in a folder of its own under .cache/model, which stays there for replays. */
+/** Runs spin in a separate folder per check under .cache/model. The folder is kept for replays. */
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,11 +7,11 @@ import type { Bug, Configuration } from './configurations'
 import { maskOf, parametersHeader, setupHeader } from './parameters'
 import type { Trace } from './recorder'
 
-/** Ends a search that has outgrown its configuration, in megabytes. */
+/** Stops a search whose state space has grown too large. */
 const MEMORY_LIMIT_MB = 1024
 /** A search for assertion failures that stores every state in full. */
 const COMPILER_FLAGS = ['-w', '-DSAFETY', '-DNOREDUCE', '-DNOFAIR', '-DNOCOMP', `-DMEMLIM=${MEMORY_LIMIT_MB}`]
-/** Holds the steps that spin prints for the longest trace. */
+/** Large enough for the steps that spin prints for the longest trace. */
 const MAX_OUTPUT_BYTES = 16 * 1024 * 1024
 
 export interface Verdict {
@@ -56,7 +56,10 @@ export function search(name: string, configuration: Configuration, bug?: Bug): V
   return isComplete ? { result: 'safe', detail: `${Number(states).toLocaleString('en')} states` } : { result: 'error', detail: output }
 }
 
-/** The trace leaves no choice, so spin's interpreter follows it without a search. */
+/**
+ * Checks a trace against the model. A trace is deterministic, so spin's interpreter follows it
+ * without a search.
+ */
 export function follow(name: string, { network, events }: Trace): Verdict {
   const run = prepare(name, 'conformance.pml', {
     'parameters.h': parametersHeader(network),

@@ -1,4 +1,6 @@
-/** The simulator runs that are checked against the model, and the corruptions that it must reject. */
+/**
+ * The simulator runs that are checked against the model, and the corruptions that it must reject.
+ */
 import type { Scenario } from '../src/sim/scenario'
 import { defaultRoom, range } from '../src/sim/testing/defaultRoom'
 import { Recorder } from './recorder'
@@ -8,9 +10,9 @@ export interface TraceScenario {
   name: string
   nodes: number
   changes?: Partial<Scenario>
-  /** Starts when every node validates. */
+  /** Runs once every node is a validator. */
   play: (room: Room, recorder: Recorder) => void
-  /** Events without which the run has missed its purpose. */
+  /** Events that the run must contain to be a meaningful test. */
   expects: readonly EventKind[]
   corruptions?: readonly Corruption[]
 }

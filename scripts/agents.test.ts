@@ -1,4 +1,7 @@
-/** docs/AGENTS.md against the schema: the table has every key, with its bounds, default and effect. */
+/**
+ * Checks that the table in docs/AGENTS.md lists every configuration key with the range, default and
+ * effect that the schema defines.
+ */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../src/agent/config/config'
@@ -35,7 +38,7 @@ function without(key: ConfigKey): string {
   return key.kind.type === 'milli' ? String(Number(value) / 1000) : String(value)
 }
 
-it('docs/AGENTS.md lists every key of the configuration (P010–P026)', () => {
+it('docs/AGENTS.md lists every configuration key with its range, default and effect', () => {
   const rows = CONFIG_KEYS.map(key => `| \`${pathOf(key)}\` | ${values(key)} | ${without(key)} | ${EFFECTS[key.effect]} |`)
   const text = readFileSync(new URL('../docs/AGENTS.md', import.meta.url), 'utf8')
   const found = text.split('\n').filter(line => line.startsWith('| `'))

@@ -1,4 +1,7 @@
-/** docs/API.md against a real server: each example is asked again, and has to be answered by what the page shows. */
+/**
+ * Repeats every example request in docs/API.md against a real server, and checks that the response
+ * has the documented fields.
+ */
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { ENDPOINTS } from '../headless/endpoints'
@@ -7,7 +10,7 @@ import type { Answer } from './lib/apiPage'
 
 const page = readFileSync(new URL('../docs/API.md', import.meta.url), 'utf8')
 
-/** Names of the fields of an answer, and of the first entry of its list. */
+/** Returns the field names of a response body and of the first item in its list, if it has one. */
 function fieldsOf(body: unknown): string[] {
   const { items } = Object(body) as { items?: unknown[] }
   return [...Object.keys(Object(body) as object), ...Object.keys(Object(items?.[0]) as object)].sort()
@@ -19,7 +22,7 @@ describe('docs/API.md', () => {
     answers = await askAll()
   })
 
-  it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))('describes %s as it is', (_, endpoint) => {
+  it.each(ENDPOINTS.map(endpoint => [`${endpoint.method} ${endpoint.path}`, endpoint] as const))('matches the real response to %s', (_, endpoint) => {
     const { status, body } = answers.find(answer => answer.endpoint === endpoint)!
     expect(status).toBe(endpoint.method === 'POST' ? 202 : 200)
     expect(page, 'run "npm run api -- --write"').toContain(headOf(endpoint))

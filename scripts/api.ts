@@ -1,4 +1,7 @@
-/** `npm run api [-- --write]`: describes the HTTP API by what a real server answers; with `--write` into docs/API.md. */
+/**
+ * `npm run api [-- --write]` documents the HTTP API with the responses of a real server. It prints
+ * the page, or writes it to docs/API.md with `--write`.
+ */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { askAll, pageOf } from './lib/apiPage'

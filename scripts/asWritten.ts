@@ -1,8 +1,11 @@
 /**
- * Rules that do not hold, measured: `node --import tsx scripts/asWritten.ts` runs every switch both ways
- * and prints its figures, `--only ID` one of them, `--write` puts them into docs/ASWRITTEN.md, below its introduction. `--find`
- * looks for the first seed that shows a failure: after a change of the simulator a stored seed may not;
- * with `--family`, on that family.
+ * Runs each flawed rule and its sound counterpart in the simulator, and prints the results.
+ *
+ * Usage: `node --import tsx scripts/docs/measureFlawedRules.ts [options]`
+ * - `--only ID` runs a single rule.
+ * - `--write` writes the results to docs/ASWRITTEN.md, below the introduction.
+ * - `--find` searches for the first seed that reproduces each failure. Use it when a simulator
+ *   change has invalidated a stored seed. `--family` selects the family to search with.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -27,7 +30,9 @@ const MAX_FOUND_SEED = 1000
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign }
 const page = fileURLToPath(new URL('../docs/ASWRITTEN.md', import.meta.url))
-/** The head of the table, where the figures begin: what the page says before is written by hand. */
+/**
+ * The generated part of the page starts at this table header. The text before it is handwritten.
+ */
 const FIGURES = '| switch |'
 const [introduction = ''] = readFileSync(page, 'utf8').split(FIGURES, 1)
 

@@ -1,4 +1,4 @@
-/** The catalogue of messages: it is what the schemas say, it leaves nothing out, and its examples are real. */
+/** Checks that the message catalogue matches the schemas, is complete, and has valid examples. */
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -37,7 +37,7 @@ const catalogue = makeCatalogue(examples)
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')
 const entryOf = (name: string) => catalogue.entries.find(entry => entry.name === name)!
 
-/** Everything that has fields and a name in the code. */
+/** Every exported container schema, with its name. */
 const exported = Object.entries({ ...lightSchema, ...proofSchema, ...witnessReplySchema, ...coreSchema, ...witnessSchema, ...syncSchema }).filter(
   ([, schema]) => isContainer(schema)
 )
@@ -51,13 +51,13 @@ const drawn = fc.gen().map(
       g(fc.nat, { max: below - 1 })
 )
 
-describe('P008: a catalogue of all messages, made from the schemas', () => {
-  it('P008: the committed pages are what `npm run catalogue -- --write` would write', () => {
+describe('message catalogue', () => {
+  it('matches the committed files that `npm run catalogue -- --write` generates', () => {
     expect(read('docs/MESSAGES.md') === pageOf(catalogue), 'docs/MESSAGES.md is old: run the command').toBe(true)
     expect(read('src/app/screens/learn/catalogue.json') === dataOf(catalogue), 'the page’s file is old: run the command').toBe(true)
   })
 
-  it('P008: every message, every kind of transaction, every schema with a name is in it, and nothing else', () => {
+  it('lists exactly the messages, transaction kinds and exported schemas', () => {
     expect(catalogue.entries.map(({ name }) => name).sort()).toEqual([...MESSAGE_NAMES, ...TRANSACTION_NAMES, ...RECORD_NAMES].sort())
     const kinds = TRANSACTION_NAMES.map(name => TRANSACTIONS_MEAN[name].kind as number)
     expect(kinds.sort((a, b) => a - b)).toEqual(transactionKinds().map(({ kind }) => kind))
@@ -68,7 +68,7 @@ describe('P008: a catalogue of all messages, made from the schemas', () => {
     for (const name of RECORD_NAMES) expect(exported.find(([, schema]) => schema === RECORDS_MEAN[name].schema)?.[0], 'called as in the code').toBe(name)
   })
 
-  it('each says in a sentence what it is and who sends it, and the rules that it names are in docs/PROTOCOL.md', () => {
+  it('describes each entry and its sender, and cites only rules that docs/PROTOCOL.md defines', () => {
     const protocol = readFileSync(new URL('../docs/PROTOCOL.md', import.meta.url), 'utf8')
     for (const { name, what, who, rules } of catalogue.entries) {
       expect(what, name).toMatch(/\w.*\.$/)
@@ -77,7 +77,7 @@ describe('P008: a catalogue of all messages, made from the schemas', () => {
     }
   })
 
-  it('types link to entries that are there', () => {
+  it('links field types only to entries that exist', () => {
     const names = new Set(catalogue.entries.map(({ name }) => name))
     for (const { fields } of catalogue.entries) for (const { entry } of fields) if (entry !== null) expect(names).toContain(entry)
     expect(entryOf('announce').fields.map(({ name, entry }) => [name, entry])).toEqual([
@@ -88,7 +88,7 @@ describe('P008: a catalogue of all messages, made from the schemas', () => {
     ])
   })
 
-  it('sizes hold: a value of a fixed size is the sum of its fields, any other lies between', () => {
+  it('keeps each example within its size range, and gives fixed-size entries the sum of their field sizes', () => {
     for (const { name, min, max, fields, example } of catalogue.entries) {
       const size = example?.size ?? 0
       expect(size, name).toBeGreaterThanOrEqual(min)
@@ -100,7 +100,9 @@ describe('P008: a catalogue of all messages, made from the schemas', () => {
   })
 })
 
-/** What a leaf of a value looks like in bytes, written a second time on purpose. */
+/**
+ * Encodes a leaf value. It deliberately avoids the codec, so that the test is an independent check.
+ */
 function bytesOf(value: unknown, size: number): Uint8Array {
   if (value instanceof Uint8Array) return value
   if (typeof value === 'bigint') return u64le(value)
@@ -111,8 +113,8 @@ function bytesOf(value: unknown, size: number): Uint8Array {
 
 const at = (value: unknown, path: string): unknown => path.split('/').reduce((part, step) => (part as Record<string, unknown>)[step], value)
 
-describe('which bytes are which field', () => {
-  it.each(exported)('%s: the stretches follow each other without a gap, and each holds the value of its path', (_, schema) => {
+describe('byte spans', () => {
+  it.each(exported)('cover an encoded %s without gaps, and each holds the value at its path', (_, schema) => {
     const codec = schema as unknown as Schema<unknown>
     fc.assert(
       fc.property(drawn, draw => {
@@ -127,8 +129,8 @@ describe('which bytes are which field', () => {
   })
 })
 
-describe('the examples are real', () => {
-  it.each(MESSAGE_NAMES)('%s decodes, and is no longer than what is read', name => {
+describe('catalogue examples', () => {
+  it.each(MESSAGE_NAMES)('include a %s message that decodes within its size limit', name => {
     const bytes = encodeMessage(name, examples.messages[name] as never)
     expect(decodeMessage(bytes, MESSAGE_NAMES)).toMatchObject({ ok: true, value: { kind: name } })
   })
@@ -138,7 +140,7 @@ describe('the examples are real', () => {
   const light = lightNetwork(genesis)
   const holds = (publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array) => verifyZip215({ publicKey, message, signature })
 
-  it('what is signed carries its signer’s signature', () => {
+  it('have valid signatures on all signed messages', () => {
     const { announce, vote, presence, opinion, certificate } = traffic
     const { header } = announce
     expect(holds(header.proposer, proposalBytes(networkId, blockHash(networkId, header)), announce.signature)).toBe(true)
@@ -151,7 +153,7 @@ describe('the examples are real', () => {
     }
   })
 
-  it('what is proved holds: a state header from genesis on, an agent’s record, a block without its state', () => {
+  it('include a valid state header, agent record proof and block witness', () => {
     const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
     const [header] = traffic.stateHeaderReply.headers
     expect(verifyStateHeader(light, genesisTrust(genesis), header!, verifier).ok).toBe(true)
@@ -163,7 +165,7 @@ describe('the examples are real', () => {
     expect(judgeBlockWitness(rules, found!, check => verifyZip215(check))).toMatchObject({ ok: true, value: { height: 1, transactions: 1, finding: null } })
   })
 
-  it('a fetched state’s parts are those that the manifest names', () => {
+  it('include a state chunk that matches the manifest', () => {
     const { headers, manifest } = traffic.manifestReply
     const opened = readManifest(manifest, headers[0]!.header.stateRoot)
     if (!opened.ok) throw new Error(opened.code)
@@ -172,7 +174,7 @@ describe('the examples are real', () => {
     expect(readChunk(place!, traffic.chunksReply.chunks[0]!).ok).toBe(true)
   })
 
-  it.each(TRANSACTION_NAMES)('%s is of its kind, and every signature in it holds', name => {
+  it.each(TRANSACTION_NAMES)('include a %s transaction with the right kind and valid signatures', name => {
     const transaction = examples.transactions[name]
     expect(transaction.kind).toBe(TRANSACTIONS_MEAN[name].kind)
     const signed = examples.networkIds.some(network => {
@@ -182,7 +184,7 @@ describe('the examples are real', () => {
     expect(signed).toBe(true)
   })
 
-  it.each(RECORD_NAMES)('%s decodes to what was encoded', name => {
+  it.each(RECORD_NAMES)('include a %s record that survives an encoding round trip', name => {
     const schema = RECORDS_MEAN[name].schema as unknown as Schema<unknown>
     const bytes = encode(schema, examples.records[name])
     const again = decode(schema, bytes)

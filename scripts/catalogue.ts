@@ -1,6 +1,10 @@
 /**
- * `npm run catalogue [-- --write]`: every message, transaction, block and leaf of the state with its fields and sizes, from the schemas themselves; with `--write` into docs/MESSAGES.md
- * and, with a real example of each, into the file that the page shows. Whoever changes a schema runs it; a test says so. docs/LIMITS.md is written with them.
+ * `npm run catalogue [-- --write]` lists the fields and sizes of every message, transaction, block
+ * and state record, as defined by the schemas.
+ *
+ * With `--write` it updates docs/MESSAGES.md, docs/LIMITS.md and the JSON file that the app
+ * displays, which also contains a real example of each entry. Run it after changing a schema; a
+ * test fails until you do.
  */
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'

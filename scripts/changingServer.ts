@@ -1,6 +1,7 @@
 /**
- * The shipped server for specs whose room changes its rules. Options as for `npm start`. Its parent may send rules, written as for
- * `--family`, and the running room changes to them.
+ * Runs the production server for end-to-end tests that change a room's rules. It takes the same
+ * options as `npm start`. When the parent process sends a value in the format of `--family`, the
+ * running room switches to those rules.
  */
 import '../src/platform/headless/polyfills'
 import { openNode } from '../headless/openNode'
@@ -18,7 +19,7 @@ async function changeRules(node: NodeRuntime, rules: string): Promise<void> {
 await run(async (store, options) => {
   const opened = await openNode(store, options)
   process.on('message', rules => void changeRules(opened.node as NodeRuntime, String(rules)))
-  // A listener must not keep the process alive.
+  // The IPC listener must not keep the process alive.
   process.channel?.unref()
   return opened
 })

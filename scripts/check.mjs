@@ -1,5 +1,5 @@
 // @ts-check
-/** `npm run check`: everything that can be said about the code without running it, two tools side by side. `--only <name>` runs one. */
+/** `npm run check` runs all static checks, two at a time. `--only <name>` runs a single check. */
 import { parseArgs } from 'node:util'
 import { CHECK_NAMES, runCheck } from './lib/checks.mjs'
 import { ensureInstalled } from './lib/setup.mjs'

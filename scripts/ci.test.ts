@@ -1,4 +1,4 @@
-/** Runs .ci/run with stand-ins for npm and git. */
+/** Tests .ci/run with stubs for npm and git. */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { root } from './lib/stages.mjs'
 
-/** @param browsers the shell commands that `npm run test:browsers` stands for */
+/** @param browsers the shell commands that the stub runs for `npm run test:browsers` */
 function runCi({ browsers = 'echo "3 passed, 0 failed"', git = 'echo 000000a5' }) {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-ci-'))
   const npm = `case "$*" in --version) echo 10;; 'run test:browsers') ${browsers};; *) echo "ran $*"; echo '10 passed, 0 failed';; esac`

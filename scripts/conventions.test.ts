@@ -1,4 +1,4 @@
-/** What the documents promise about this repository, held against the repository. */
+/** Checks that the repository follows its documented conventions. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -19,7 +19,10 @@ const MAX_WORKER_LINES = 40
 const SOURCE_FOLDERS = ['src', 'workers', 'headless', 'e2e', 'bench', 'scripts']
 const SOURCE_EXTENSIONS = ['.ts', '.mjs', '.svelte']
 
-/** Paths relative to the top folder, sorted; empty when the folder is not there. */
+/**
+ * Returns sorted paths relative to the repository root, or an empty list if the folder does not
+ * exist.
+ */
 function filesUnder(folder: string): string[] {
   if (!existsSync(join(root, folder))) return []
   return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
@@ -29,10 +32,10 @@ function filesUnder(folder: string): string[] {
 }
 
 const sources = SOURCE_FOLDERS.flatMap(filesUnder).filter(path => SOURCE_EXTENSIONS.includes(extname(path)))
-/** Tests, and what only they use. */
+/** Matches tests and test-only helpers. */
 const TESTS = /\.test\.ts$|^e2e\/|^src\/platform\/(contract|sandbox\/testing)\//
 
-describe('one tsconfig per runtime', () => {
+describe('the per-runtime tsconfig files', () => {
   const solution = ts.parseConfigFileTextToJson('tsconfig.json', read('tsconfig.json')).config as { references: { path: string }[] }
   const svelte: ts.FileExtensionInfo = { extension: '.svelte', isMixedContent: true, scriptKind: ts.ScriptKind.Deferred }
   const host: ts.ParseConfigFileHost = {
@@ -46,18 +49,18 @@ describe('one tsconfig per runtime', () => {
     return { path, parsed, files: new Set(parsed.fileNames.map(file => relative(root, file))) }
   })
 
-  it('covers each source file exactly once, and no test', () => {
+  it('cover each source file exactly once and exclude tests', () => {
     const owners = sources.map(file => ({ file, in: programs.filter(program => program.files.has(file)).map(program => program.path) }))
     expect(owners.filter(owner => owner.in.length !== (TESTS.test(owner.file) ? 0 : 1))).toEqual([])
     expect(sources.length).toBeGreaterThan(0)
   })
 
-  it('lists every tsconfig of a runtime', () => {
+  it('are all referenced by tsconfig.json', () => {
     const present = readdirSync(root).filter(name => /^tsconfig\.\w+\.json$/.test(name) && name !== 'tsconfig.base.json')
     expect(solution.references.map(({ path }) => path.slice(2)).sort()).toEqual(present.sort())
   })
 
-  it('core and simulator know neither DOM nor Node', () => {
+  it('give the core and the simulator neither DOM nor Node.js types', () => {
     const { parsed, files } = programs.find(({ path }) => path === './tsconfig.core.json')!
     for (const file of ['src/core/codec.ts', 'src/node/nodeCore.ts', 'src/sim/simulation.ts']) expect(files).toContain(file)
     const { options } = parsed
@@ -66,10 +69,13 @@ describe('one tsconfig per runtime', () => {
   })
 })
 
-describe('documents', () => {
+describe('documentation', () => {
   const documents = ['README.md', 'CONTRIBUTING.md', ...filesUnder('docs').filter(path => path.endsWith('.md'))].filter(path => existsSync(join(root, path)))
   const withoutCode = (text: string) => text.replaceAll(/^(```|~~~)[\s\S]*?^\1/gm, '').replaceAll(/`[^`\n]*`/g, '')
-  /** A heading's id as code hosts make it: lower case, punctuation dropped, spaces as hyphens. */
+  /**
+   * Returns the heading ids of a file as code hosts generate them: lower case, without punctuation,
+   * and with hyphens for spaces.
+   */
   const anchors = (path: string) =>
     [...read(path).matchAll(/^#{1,6}\s+(.+)$/gm)].map(([, title]) =>
       title!
@@ -79,7 +85,7 @@ describe('documents', () => {
         .replaceAll(/\s/g, '-')
     )
 
-  it.each(documents)('%s: every relative link leads somewhere', path => {
+  it.each(documents)('%s has no broken relative links', path => {
     const targets = [...withoutCode(read(path)).matchAll(/\]\(\s*<?([^)\s>]+)/g)].map(match => match[1]!).filter(target => !/^[a-z][a-z0-9+.-]*:/i.test(target))
     const dead = targets.filter(target => {
       const [file = '', anchor] = target.split('#')
@@ -90,15 +96,15 @@ describe('documents', () => {
     expect(dead).toEqual([])
   })
 
-  it.each(documents)('%s: every npm command that it shows exists', path => {
+  it.each(documents)('%s mentions only npm scripts that exist', path => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
     const shown = [...read(path).matchAll(/\bnpm (?:run ([\w:-]+)|(start|test)\b)/g)].map(([, run, short]) => (run ?? short)!)
     expect(shown.filter(name => !(name in scripts))).toEqual([])
   })
 })
 
-describe('package', () => {
-  it('scripts start files that are there', () => {
+describe('package manifest', () => {
+  it('has scripts that refer only to existing files', () => {
     const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
     const files = Object.values(scripts).flatMap(command => command.split(' ').filter(word => /^[\w./-]+\/[\w./-]+\.(mjs|ts)$/.test(word)))
     expect(files.length).toBeGreaterThan(0)
@@ -107,22 +113,22 @@ describe('package', () => {
 
   const { packages } = JSON.parse(read('package-lock.json')) as { packages: Record<string, LockedPackage> }
 
-  it('lock file names no registry, and a checksum for each package', () => {
+  it('has a lock file with a checksum for every package and no registry URLs', () => {
     const addresses = Object.values(packages).flatMap(each => each.resolved ?? [])
     expect(addresses).toEqual([])
     const unchecked = Object.entries(packages).filter(([path, each]) => path !== '' && !each.integrity)
     expect(unchecked.map(([path]) => path)).toEqual([])
   })
 
-  it('lock file knows the binaries of every platform: with one left out, npm 11 refuses to install anywhere', () => {
+  it('locks the optional binaries of every platform, because npm 11 fails to install if any is missing', () => {
     const names = new Set(Object.keys(packages).map(path => path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length)))
     const missing = Object.values(packages).flatMap(each => Object.keys(each.optionalDependencies ?? {}).filter(name => !names.has(name)))
     expect(missing).toEqual([])
   })
 })
 
-describe('sources', () => {
-  it('the dev server knows beforehand which packages workers import', () => {
+describe('source conventions', () => {
+  it('WORKER_DEPENDENCIES lists every package that workers import', () => {
     const inWorkers = sources.filter(
       path => /^(workers|src\/(core|agent|node|sim|bridge|platform|tab))\//.test(path) && !/\.test\.ts$|\/(headless|contract|testing)\/|nodeFast/.test(path)
     )
@@ -136,7 +142,7 @@ describe('sources', () => {
     expect([...new Set(imported)].filter(name => !WORKER_DEPENDENCIES.includes(name))).toEqual([])
   })
 
-  it('a rule that is switched off says why', () => {
+  it('every comment that disables a lint rule gives a reason', () => {
     const silent = sources.flatMap(path =>
       read(path)
         .split('\n')
@@ -147,19 +153,19 @@ describe('sources', () => {
     expect(silent).toEqual([])
   })
 
-  it('colours by theme stand in style sheets, where the build writes them so that browsers of 2023 know them', () => {
+  it('light-dark() appears only in style sheets, where the build transpiles it for 2023 browsers', () => {
     const styled = sources.filter(path => path.endsWith('.svelte') && /light-dark\(/.test(read(path).replace(/<style>[^]*<\/style>/, '')))
     expect(styled).toEqual([])
   })
 
-  it('a worker file wires and exposes, nothing else', () => {
+  it('every file in workers/ is a short entry point', () => {
     const files = filesUnder('workers')
     expect(files.filter(path => !path.endsWith('.worker.ts') || read(path).trimEnd().split('\n').length > MAX_WORKER_LINES)).toEqual([])
   })
 })
 
-describe('V006, V057: nothing blocks and nothing waits inside the rules', () => {
-  /** Drivers around the rules; everything else in these folders is synchronous. */
+describe('synchronous protocol code', () => {
+  /** The drivers that may await. Every other file in these folders must be synchronous. */
   const DRIVERS = [
     'src/node/runtime.ts',
     'src/node/live/liveNode.ts',
@@ -197,7 +203,7 @@ describe('V006, V057: nothing blocks and nothing waits inside the rules', () => 
     'src/node/ports.ts'
   ]
 
-  it('no rule awaits: between reading a state and writing one, nobody else can come in', () => {
+  it('never awaits, so no other task can run between reading and writing the state', () => {
     const files = ['src/core', 'src/agent', 'src/node'].flatMap(filesUnder).filter(path => path.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(path))
     expect(files.length).toBeGreaterThan(60)
     const waiting = files.filter(path => !DRIVERS.includes(path) && /\bawait\b|\basync\b/.test(read(path).replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')))

@@ -1,5 +1,8 @@
 // @ts-check
-/** `npm run dev`: the page from source with hot reload on 5173, and the real server on 8080 behind its proxy. Ctrl-C ends both. */
+/**
+ * `npm run dev` serves the page from source with hot reload on port 5173, and proxies to a real
+ * server on port 8080. Ctrl-C stops both.
+ */
 import { spawn } from 'node:child_process'
 import { ensureInstalled } from './lib/setup.mjs'
 import { root, tool } from './lib/stages.mjs'
@@ -19,7 +22,10 @@ const children = [
 ]
 
 let ending = false
-/** One without the other is of no use. @param {number} code */
+/**
+ * Stops both processes, because neither is useful alone.
+ * @param {number} code
+ */
 function end(code) {
   if (ending) return
   ending = true

@@ -1,6 +1,9 @@
 /**
- * What the documents show can be done as it is written there. Each command and each script in a block of its own is run here, in a temporary folder with ports of its own, or stands in one
- * of two lists: another test runs it, or no test can. What stands in a sentence has the options that it is shown with.
+ * Checks that the commands and scripts in the documentation work as shown.
+ *
+ * Each one in a code block is run here, in a temporary folder and on free ports, unless it is
+ * listed in `RUN_ELSEWHERE` or `NOT_RUNNABLE`. For a command inside a sentence, the test only
+ * checks that its options exist.
  */
 import { spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -20,12 +23,12 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8')
 const { scripts: npmScripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> }
 const pages = ['README.md', 'CONTRIBUTING.md', ...readdirSync(join(root, 'docs')).flatMap(name => (name.endsWith('.md') ? [`docs/${name}`] : []))]
 
-/** Blocks that nobody runs: answers, and settings of other programs. */
+/** Code blocks in these languages show output or configure other programs, so they are not run. */
 const NO_CODE = ['json', 'text', 'nginx']
 const blocks = pages.flatMap(page =>
   [...read(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].map(([, language, text]) => ({ page, language: language!, text: text! }))
 )
-/** Without the remarks behind them. */
+/** All commands in shell blocks, without their trailing comments. */
 const commands = blocks.flatMap(({ language, text }) =>
   language === 'sh'
     ? text
@@ -36,7 +39,7 @@ const commands = blocks.flatMap(({ language, text }) =>
 )
 const scripts = blocks.filter(({ language }) => language === 'js')
 
-/** Commands that another test or stage runs, and where. */
+/** Maps each command that this file does not run to the test or CI step that does. */
 const ELSEWHERE: Record<string, string> = {
   'npm start': 'e2e/leaving.spec.ts',
   'npm test': '.ci/run',
@@ -61,11 +64,14 @@ const NOT_HERE: Record<string, string> = {
   'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine'
 }
 
-/** One founder for two virtual minutes: the shortest run there is. */
+/** The shortest possible run: one founder for two virtual minutes. */
 const SHORT = '--nodes 1 --byzantine 0 --seeds 1 --minutes 2'
-/** Options and names are looked at, and time is up before the first seed: tests beside the simulator run such rooms. */
+/**
+ * Validates the options, then times out before the first seed. The simulator's own tests run these
+ * scenarios in full.
+ */
 const NO_SEED = '--max-seconds 0'
-/** What makes a simulation shorter, behind its own arguments. */
+/** Maps each documented simulation to the extra arguments that shorten it. */
 const SIMULATIONS: Record<string, string> = {
   'npm run sim -- --seeds 1 --seed-start 3 --export run.jsonl': SHORT,
   'npm run sim -- --family midnight --nodes 4 --byzantine 1 --seeds 200': NO_SEED,
@@ -77,12 +83,18 @@ const SIMULATIONS: Record<string, string> = {
 }
 
 interface Run {
-  /** It goes on until it is told to end, when it has said `says`. */
+  /**
+   * Set if the command runs until it is stopped. The test stops it once it has printed
+   * `expectedOutput`.
+   */
   stays?: true
   says: RegExp
 }
 
-/** While the server of `npx quorumble` is up; in this order, for some leave what the next one needs. */
+/**
+ * Commands to run while `npx quorumble` is serving. The order matters, because some commands use
+ * files that earlier ones create.
+ */
 const BESIDE_A_SERVER: Record<string, Run> = {
   'quorumble --join http://192.168.0.7:8080 --port 8081 --data second': { stays: true, says: /data in second/ },
   'quorumble agent my.toml my.js --join http://192.168.0.7:8080': { stays: true, says: /is in room/ },
@@ -90,7 +102,7 @@ const BESIDE_A_SERVER: Record<string, Run> = {
   'npm run sim -- --replay run.jsonl': { says: /the log is the same/ },
   'npm run sim -- --as-written revote-without-lock': { says: /the failure is there, and with the sound rule gone/ }
 }
-/** When it has ended: they use its data. */
+/** Commands that use the server's data directory, and so must run after the server has stopped. */
 const AFTER_IT: Record<string, Run> = {
   'quorumble --export node.file --with-key': { says: /The node is in node.file .*with its key in the open/ },
   'npm start -- --export node.file': { says: /The node is in node.file .*without its key/ },
@@ -98,46 +110,49 @@ const AFTER_IT: Record<string, Run> = {
 }
 const THE_SERVER = 'npx quorumble'
 
-it('every block names its language, so that no command is overlooked', () => {
+it('every code block declares its language, so that no command is missed', () => {
   expect(blocks.filter(({ language }) => !['sh', 'js', ...NO_CODE].includes(language)).map(({ page, text }) => `${page}: ${text}`)).toEqual([])
   const indented = pages.flatMap(page => [...read(page).matchAll(/^ {4}(?:npm|npx|node|quorumble|curl) .*/gm)].map(([line]) => `${page}: ${line}`))
   expect(indented).toEqual([])
 })
 
-it('every command is run, or stands here with its reason', () => {
+it('every documented command is either run or listed as an exception', () => {
   const known = [THE_SERVER, ...[ELSEWHERE, NOT_HERE, SIMULATIONS, BESIDE_A_SERVER, AFTER_IT].flatMap(Object.keys)]
   const asked = commands.filter(command => /\bcurl /.test(command))
   expect(commands.filter(command => !asked.includes(command) && !known.includes(command))).toEqual([])
   expect(asked.length).toBeGreaterThan(0)
 })
 
-it('the server takes every option that a sentence shows', () => {
+it('the server accepts every option that the documentation shows inline', () => {
   const shown = pages.flatMap(page => [...read(page).matchAll(/`(?:npm start --|(?:npx )?quorumble) (--[^`]+)`/g)].map(match => match[1]!))
   const samples = shown.map(options => options.replace('<seconds>', '120')).filter(options => options !== '--version')
   for (const options of samples) expect(() => readOptions(options.split(' '), {}), options).not.toThrow()
   expect(samples.length).toBeGreaterThan(0)
 })
 
-describe('scripts', () => {
-  it('of an agent decide', async () => {
+describe('documented scripts', () => {
+  it('return the expected decision when run as an agent script', async () => {
     const shown = scripts.filter(({ page }) => page === 'docs/AGENTS.md')
     const { run } = await openSandbox()
     const view = { head: { hash: 'ab' }, mempool: { count: 2 } } as ScriptView
     expect(shown.map(({ text }) => run(text, view).result)).toEqual([{ ok: true, json: '{"produce":true,"order":"age","note":"2 wait"}' }])
   })
 
-  it('appear only where a test runs them (e2e/console.spec.ts runs those of the console)', () => {
+  it('appear only on pages whose scripts are tested (e2e/console.spec.ts covers the console page)', () => {
     expect(scripts.filter(({ page }) => !['docs/CONSOLE.md', 'docs/AGENTS.md', 'CONTRIBUTING.md'].includes(page))).toEqual([])
   })
 })
 
-describe('commands in a block', () => {
+describe('commands in code blocks', () => {
   let folder = ''
   let url = ''
   let program = ''
   let server: ReturnType<typeof start> | undefined
 
-  /** `npm start --` and the installed command are one program; a document's server is the one that runs here. */
+  /**
+   * Starts a documented command. `npm start --` and the installed command both map to the built
+   * program, and server URLs are replaced with that of the test server.
+   */
   function start(command: string, more = '') {
     const words = command
       .replace(/^npm run sim --/, 'quorumble sim')
@@ -179,7 +194,7 @@ describe('commands in a block', () => {
   beforeAll(async () => {
     program = await programFile('command')
     folder = mkdtempSync(join(tmpdir(), 'quorumble-shown-'))
-    // What the documents call my.toml and my.js is whatever somebody has written.
+    // In the documentation, my.toml and my.js are placeholders for the user's own files.
     for (const [name, source] of Object.entries({
       'my.toml': 'public/agents/meme.toml',
       'my.js': 'public/agents/poet.js',
@@ -200,8 +215,8 @@ describe('commands in a block', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  it('simulations begin as they are shown', async () => {
-    // One process for all, since each would first load the same code.
+  it('start every documented simulation without errors', async () => {
+    // Running all simulations in one process loads the code only once.
     const runs = Object.entries(SIMULATIONS).map(([command, more]) => `${command.replace('npm run sim -- ', '')} ${more}`.split(' '))
     const simulator = JSON.stringify(await programFile('simulator'))
     const lines = runs.map((args, i) => `process.argv.splice(2, Infinity, ...${JSON.stringify(args)})\nawait import(${simulator} + '?${i}')`)
@@ -214,7 +229,7 @@ describe('commands in a block', () => {
 
   it.each(Object.entries(BESIDE_A_SERVER))('%s', perform)
 
-  it('curl is answered by a server that has just begun', async () => {
+  it('get a successful response to every curl example from a newly started server', async () => {
     const status = async () => (await (await fetch(`${url}/api/status`)).json()) as Status
     while ((await status()).finalHeight < 3) await new Promise(resolve => setTimeout(resolve, 50))
     for (const command of commands.filter(each => /\bcurl /.test(each))) {
@@ -227,13 +242,16 @@ describe('commands in a block', () => {
     }
   })
 
-  it('the server ends when it is told to, and its data can be taken along', async () => {
+  it('export and import the data of a server that has shut down cleanly', async () => {
     expect(await server!.stop()).toBe(0)
     for (const [command, run] of Object.entries(AFTER_IT)) await perform(command, run)
   })
 })
 
-/** Where a command reads its options, if not in the file that it starts. */
+/**
+ * The file that parses a script's options, for npm scripts that do not parse them in their entry
+ * point.
+ */
 const OPTIONS_IN: Record<string, string> = { start: 'headless/options.ts' }
 const SPECS = readdirSync(join(root, 'e2e')).flatMap(name => (name.endsWith('.spec.ts') ? [read(`e2e/${name}`)] : []))
 
@@ -243,7 +261,10 @@ interface Shown {
   flags: string[]
 }
 
-/** `npm run NAME -- --flag …` and `node --import tsx FILE --flag …`, up to the end of the code that they stand in. */
+/**
+ * Finds `npm run NAME -- --flag …` and `node --import tsx FILE --flag …` commands. Each one ends
+ * with its code span or line.
+ */
 function commandsIn(page: string): Shown[] {
   const npm = [...page.matchAll(/\bnpm (?:run )?([\w:-]+) -- ([^`\n#]*)/g)].map(([text, name, rest]) => ({
     text,
@@ -254,16 +275,16 @@ function commandsIn(page: string): Shown[] {
   return [...npm, ...node].map(({ text, file, rest }) => ({ text, file, flags: [...rest.matchAll(/(?<=^|\s)--([a-z][a-z-]*)/g)].map(match => match[1]!) }))
 }
 
-/** An option of `parseArgs`, or one that a script looks for by itself. */
+/** Returns true if the file declares the flag for `parseArgs` or checks for it directly. */
 const knows = (file: string, flag: string): boolean => {
   const name = flag.replace(/^no-/, '')
   return new RegExp(`(^|[\\s{,])'?${name}'?: \\{ type:|'--${name}'`, 'm').test(read(file))
 }
 
-describe('commands in a sentence', () => {
+describe('inline commands', () => {
   const inSentences = pages.flatMap(page => commandsIn(read(page)).map(command => ({ page, ...command })))
 
-  it('have the options that they are shown with', () => {
+  it('use only options that exist', () => {
     const unknown = inSentences.flatMap(({ page, text, file, flags }) =>
       flags.filter(flag => !knows(file, flag)).map(flag => `${page}: ${text.trim()}: ${flag}`)
     )
@@ -271,13 +292,13 @@ describe('commands in a sentence', () => {
     expect(inSentences.length).toBeGreaterThan(0)
   })
 
-  it('name scripts that there are', () => {
+  it('name only npm scripts that exist', () => {
     const named = pages.flatMap(page => [...read(page).matchAll(/\bnpm run ([\w:-]+)/g)].map(match => match[1]!))
     expect(named.filter(name => npmScripts[name] === undefined)).toEqual([])
     expect(named.length).toBeGreaterThan(0)
   })
 
-  it('that run one specification name one that there is', () => {
+  it('select only end-to-end tests that exist', () => {
     const named = pages.flatMap(page => [...read(page).matchAll(/test:e2e -- -t "([^"]+)"/g)].map(match => match[1]!))
     expect(named.filter(name => !SPECS.some(spec => spec.includes(name)))).toEqual([])
     expect(named.length).toBeGreaterThan(0)

@@ -1,6 +1,10 @@
 /**
- * Every order of events in a small case: `node --import tsx scripts/explore.ts --heights 2 --slots 2 --deviations 4`. Without `--deviations` all choices are followed.
- * `--mutant NAME` runs a deliberate bug and prints the schedule that shows it.
+ * Runs the model checker, which explores every ordering of events in a small scenario.
+ *
+ * Usage: `node --import tsx scripts/test/explore.ts --heights 2 --slots 2 --deviations 4`
+ *
+ * Without `--deviations`, it follows every choice. `--mutant NAME` injects a deliberate bug and
+ * prints the schedule that exposes it.
  */
 import { parseArgs } from 'node:util'
 import { explore, linesOf } from '../src/sim/explore'

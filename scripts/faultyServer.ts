@@ -1,7 +1,9 @@
 /**
- * A server that fails those who fetch a state from it, for tests: `QUORUMBLE_FAULT=lies|stalls|holds`, and otherwise the options of `npm start`. It is the shipped server, whose answers to such questions
- * are changed on their way out: `lies` changes a byte of each part, `stalls` never answers, `holds` answers one
- * such question, and the others not before it gets SIGUSR2.
+ * Runs the production server with faulty replies to state chunk requests, for state sync tests. It
+ * takes the same options as `npm start`, and `QUORUMBLE_FAULT` selects the fault:
+ * - `lies` corrupts one byte of each chunk.
+ * - `stalls` never replies.
+ * - `holds` replies to the first request and delays the others until it receives SIGUSR2.
  */
 import '../src/platform/headless/polyfills'
 import { openNode } from '../headless/openNode'
@@ -15,7 +17,9 @@ type Answer = (request: Uint8Array, honest: () => Promise<Uint8Array>) => Promis
 
 const isForChunks = (request: Uint8Array): boolean => decodeMessage(request, ['chunksRequest']).ok
 
-/** Questions for parts of a state so far, and the end of holding back. */
+/**
+ * The number of chunk requests so far. `holds` delays all but the first until `released` resolves.
+ */
 let asked = 0
 const released = new Promise<void>(resolve => process.once('SIGUSR2', () => resolve()))
 
@@ -33,7 +37,7 @@ const ANSWERS: Record<(typeof FAULTS)[number], Answer> = {
   }
 }
 
-/** The network as it is, but for what goes back to those who ask. */
+/** Wraps the network so that `respond` produces the reply to every request. */
 function faulty(network: Network, answer: Answer): Network {
   return new Proxy(network, {
     get(target, name) {

@@ -1,4 +1,4 @@
-/** The import rules themselves: each row of "Who may import whom" lets through what it allows and stops what it does not. */
+/** Checks that the rules in .dependency-cruiser.cjs allow and reject the intended imports. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -9,10 +9,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 const rules = createRequire(import.meta.url)('../.dependency-cruiser.cjs') as { forbidden: IForbiddenRuleType[]; options: ICruiseOptions }
 
-/** Packages that the cases import, as empty stand-ins. */
+/** Packages that the cases import. The test creates a stub for each. */
 const PACKAGES = ['@chainsafe/ssz', '@noble/hashes', '@noble/ed25519', 'libp2p', '@libp2p/noise', 'idb', 'comlink', 'classic-level', 'svelte', 'chess.js']
 
-/** Files that the cases import; each imports something itself, so that none is an orphan. */
+/** Files that the cases import. The test creates a stub for each. */
 const TARGETS = [
   'src/core/schema.ts',
   'src/core/engine.ts',
@@ -39,7 +39,10 @@ const TARGETS = [
   'headless/main.ts'
 ]
 
-/** importing file, what it imports, whether as types only, the rule that must speak (null: allowed) */
+/**
+ * Each case lists the importing file, the target, the kind of import and the rule that must reject
+ * it (null if it is allowed).
+ */
 const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | null][] = [
   ['src/core/a.ts', 'src/core/engine.ts', 'value', null],
   ['src/core/a.ts', '@noble/hashes', 'value', null],
@@ -130,7 +133,7 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
 ]
 
 let folder = ''
-/** `importing file → target` → names of the rules that spoke */
+/** Maps `importing file → target` to the names of the violated rules. */
 const verdicts = new Map<string, string[]>()
 
 const write = (path: string, text: string) => {
@@ -138,7 +141,10 @@ const write = (path: string, text: string) => {
   writeFileSync(join(folder, path), text)
 }
 
-/** Each case in a file of its own, so that the rules that spoke can be told apart. The name keeps what rules look at. */
+/**
+ * Gives each case its own file, so that violations can be attributed to it. The name keeps the
+ * folder and suffix that the rules match.
+ */
 const caseFile = (from: string, index: number) => (from.endsWith('/a.ts') ? from.replace('/a.ts', `/case${index}.ts`) : from.replace('/a.', `/case${index}.`))
 const importOf = (from: string, to: string) =>
   /^(src|workers|headless)\//.test(to) ? `./${relative(dirname(from), to)}`.replace('./..', '..').replace(/\.ts$/, '') : to
@@ -173,8 +179,8 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-describe('who may import whom', () => {
-  it.each(CASES.map((each, index) => [...each, index] as const))('%s ← %s as %s: %s', (from, to, _kind, rule, index) => {
+describe('import rules', () => {
+  it.each(CASES.map((each, index) => [...each, index] as const))('%s importing %s as a %s violates: %s', (from, to, _kind, rule, index) => {
     const file = caseFile(from, index)
     const spoken = [...verdicts].filter(([key]) => key.startsWith(`${file} → `) && sameTarget(key.split(' → ')[1]!, to)).flatMap(([, names]) => names)
     if (rule === null) expect(spoken).toEqual([])
@@ -182,12 +188,19 @@ describe('who may import whom', () => {
   })
 })
 
-/** A package is reported by its file, a module of Node without its prefix. */
+/**
+ * The report identifies a package by its entry file, and a Node.js module by its name without
+ * `node:`.
+ */
 function sameTarget(reported: string, to: string): boolean {
   return reported === to || reported === to.replace(/^node:/, '') || reported.startsWith(`node_modules/${to}/`)
 }
 
-/** The form of an agent is made of the very table that its file is checked by, and of what that table stands on; what is pasted is read there, too, and the letters of a class. */
+/**
+ * The protocol files that the page may bundle. The agent form is generated from the configuration
+ * schema, so the page needs that schema and its dependencies. It also parses pasted text and class
+ * codes.
+ */
 const SCHEMA_OF_AGENTS = [
   ...['config', 'lines', 'noToml', 'presets', 'schema', 'toml'].map(name => `src/agent/config/${name}.ts`),
   'src/agent/script/view.ts',
@@ -196,14 +209,17 @@ const SCHEMA_OF_AGENTS = [
 
 type Modules = Map<string, ICruiseResult['modules'][number]>
 
-/** The project's own files below these folders, and all that they import. */
+/** Loads the dependency graph of the files in these folders. */
 async function modulesOf(...folders: string[]): Promise<Modules> {
   const root = fileURLToPath(new URL('..', import.meta.url))
   const { output } = await cruise(folders, { ...rules.options, baseDir: root })
   return new Map((output as ICruiseResult).modules.map(each => [each.source, each]))
 }
 
-/** All files that run when these do. @param late with those that are loaded later */
+/**
+ * Returns every file that the `starts` files load at run time.
+ * @param includeDynamic whether to follow dynamic imports
+ */
 function reachedFrom(modules: Modules, starts: readonly string[], late: boolean): string[] {
   for (const start of starts) expect(modules.has(start), start).toBe(true)
   const reached = new Set(starts)
@@ -215,14 +231,17 @@ function reachedFrom(modules: Modules, starts: readonly string[], late: boolean)
   return [...reached].sort()
 }
 
-it('the bundle of the page holds no code of core, node, agent or simulator but the schema of an agent, which comes late: over all files on the way', async () => {
+it('the page bundles no core, node, agent or simulator code except the lazily loaded agent schema and its helpers', async () => {
   const modules = await modulesOf('src/app')
   const inner = (late: boolean): string[] => reachedFrom(modules, ['src/app/main.ts'], late).filter(source => /^src\/(core|node|agent|sim)\//.test(source))
   expect(inner(false)).toEqual([])
   expect(inner(true)).toEqual(SCHEMA_OF_AGENTS.sort())
 })
 
-/** The modules that the miner of the original is made of: where they are here, and which others none of their files runs. */
+/**
+ * The modules of the miner in the original design. Each row lists a module's entry files here and
+ * the files that it must not load.
+ */
 const MODULES_OF_MINER: [row: string, starts: string[], without: RegExp][] = [
   ['S075: blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
   ['S076: the network', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
@@ -230,9 +249,9 @@ const MODULES_OF_MINER: [row: string, starts: string[], without: RegExp][] = [
   ['S078: validation and waiting transactions', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
-it('the modules of a miner stand apart, over all files on the way', async () => {
+it('the miner’s modules are independent of each other, even through indirect imports', async () => {
   const modules = await modulesOf('src/core', 'src/node', 'src/platform')
-  // Validation asks a plot's rules; nothing of core knows where plots are kept, or how blocks travel.
+  // Validation uses the plot rules, but core must not depend on plot storage or on networking.
   for (const [row, starts, without] of MODULES_OF_MINER)
     expect(
       reachedFrom(modules, starts, true).filter(source => without.test(source)),

@@ -1,7 +1,12 @@
 /**
- * `npm run kills [-- --renderers N --browsers N --servers N --wiped N --full N --twin-heights N --minutes M --seed S]`: ends tabs, browsers and servers in the middle of their
- * work, erases databases, fills the disk, lets two tabs sign with one key, and prints what was left. Bounded by time; exit code 1 when anything was torn, lost or signed
- * twice, or when the time did not suffice for all.
+ * Tests crash recovery. It kills running tabs, browsers and servers, erases databases, fills the
+ * disk and makes two tabs sign with one key, then prints what survived.
+ *
+ * Usage: `npm run kills [-- --renderers N --browsers N --servers N --wiped N --full N
+ * --twin-heights N --minutes M --seed S]`
+ *
+ * The exit code is 1 after a torn write, a lost final block or a double vote, or if the time limit
+ * ends the run early.
  */
 import { parseArgs } from 'node:util'
 import { KillRange, type KillFigures } from '../e2e/support/kills'
@@ -48,7 +53,7 @@ try {
   const heights = Number(values['twin-heights'])
   if (heights > 0) {
     const twins = await range.twinKeys(heights)
-    // Where neither ever held back, the two have not been at work together, and nothing was shown.
+    // If neither tab ever abstained, the two never competed for the key and the run proved nothing.
     bad += twins.doubleVotes + twins.forks + (twins.heldBack.every(count => count === 0) ? 1 : 0)
     console.log(
       `two tabs, one key, no lock: ${twins.heights} heights, ${twins.doubleVotes} double votes, ${twins.forks} final blocks that differ; held back at ${twins.heldBack.join(' and ')} heights`

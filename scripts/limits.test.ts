@@ -1,4 +1,6 @@
-/** Every number with a name has its reason beside it, and docs/LIMITS.md shows those that people meet. */
+/**
+ * Checks that every named numeric constant has a comment, and that docs/LIMITS.md is up to date.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,7 +10,7 @@ import { limitsPage } from './lib/limitsPage'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
-/** What only tests use needs no reasons. */
+/** Constants in test code need no comment. */
 const SKIPPED = /\.test\.ts$|\/(contract|testing)\//
 
 function sources(): string[] {
@@ -20,7 +22,7 @@ function sources(): string[] {
     .sort()
 }
 
-it('every named number of the source has a comment that says why (S10); one comment may stand above several', () => {
+it('every named numeric constant has an explanatory comment above it or its group (S10)', () => {
   const reader = new ConstantReader(root)
   const numbers = sources().flatMap(file => reader.numbersOf(file))
   const unexplained = numbers.filter(({ comment }) => comment.split(' ').filter(word => /\p{L}/u.test(word)).length < 3)
@@ -28,6 +30,6 @@ it('every named number of the source has a comment that says why (S10); one comm
   expect(numbers.length).toBeGreaterThan(1000)
 })
 
-it('docs/LIMITS.md is what `npm run catalogue -- --write` would write', () => {
+it('docs/LIMITS.md matches the output of `npm run catalogue -- --write`', () => {
   expect(readFileSync(join(root, 'docs/LIMITS.md'), 'utf8')).toBe(limitsPage(root))
 })

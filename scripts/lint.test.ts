@@ -1,4 +1,7 @@
-/** Every lint rule, tried on code that breaks it: all files are written first, and read in one run. */
+/**
+ * Checks that every lint rule reports code that violates it. All sample files are linted in a
+ * single run.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -10,7 +13,7 @@ import { tool } from './lib/stages.mjs'
 
 const CONFIG = fileURLToPath(new URL('../oxlint.config.js', import.meta.url))
 
-/** One wrong line for each rule. */
+/** One violating snippet for each rule. */
 const WRONG = {
   'eslint/constructor-super': 'export class A extends Map { constructor() { console.log(1) } }',
   'eslint/eqeqeq': 'export const f = a => a == 1',
@@ -153,9 +156,12 @@ const WRONG = {
   'typescript/use-unknown-in-catch-callback-variable': 'await Promise.resolve(1).catch((a: Error) => f(a))'
 }
 
-/** All that are on anywhere. */
+/** Every rule that is enabled for at least one file. */
 const RULES = [config, ...config.overrides].flatMap(({ rules }) => Object.entries(rules).flatMap(([name, setting]) => (setting === 'off' ? [] : [name])))
-/** Rules of pure code alone, of code without types alone, and of what no module can say. */
+/**
+ * Rules whose samples need a special file, because they apply only to pure code, to plain
+ * JavaScript or to non-strict scripts.
+ */
 const CORE = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties', 'quorumble/synchronous', 'typescript/require-array-sort-compare']
 const UNTYPED = Object.keys(config.overrides.find(({ env }) => env !== undefined)!.rules)
 const SLOPPY = ['eslint/no-delete-var', 'eslint/no-nonoctal-decimal-escape', 'eslint/no-with']
@@ -193,7 +199,10 @@ const PURITY = ['eslint/no-restricted-globals', 'eslint/no-restricted-properties
 
 const files = new Map<string, string>()
 let written = 0
-/** @returns where the code lies; several may be wanted for one `path`, which then lie in folders of their own */
+/**
+ * Adds a sample file to the lint run.
+ * @returns its path
+ */
 function put(path: string, code: string): string {
   files.set(path, `${code}\n`)
   return path
@@ -222,7 +231,7 @@ const forgotten = 'async function later() { return 1 }\nlater()\nconst raw = JSO
 put('src/core/forgotten.ts', forgotten)
 put('src/core/forgotten.test.ts', forgotten)
 
-/** What is said about each file: `[line, rule]`. */
+/** The `[line, rule]` pairs that the linter reported for each file. */
 const said = read()
 
 function read(): Map<string, [string, string][]> {
@@ -245,48 +254,48 @@ function read(): Map<string, [string, string][]> {
   return found
 }
 
-/** Rules that speak about a file, in the order of its lines. */
+/** Returns which of `rules` the linter reported for a file, in line order. */
 const about = (path: string, rules: string[]) =>
   (said.get(path) ?? [])
     .filter(([, rule]) => rules.includes(rule))
     .sort(([a], [b]) => Number(a) - Number(b))
     .map(([, rule]) => rule)
 
-it('each rule has a wrong line here', () => {
+it('has a violating snippet for every enabled rule', () => {
   expect(Object.keys(WRONG).sort()).toEqual([...new Set(RULES)].sort())
 })
 
-it.each(wrong)('%s finds its wrong line', (rule, path) => {
+it.each(wrong)('%s reports its violating snippet', (rule, path) => {
   expect(about(path, [rule])).toContain(rule)
 })
 
-describe.each(pure)('$folder', ({ outside, unportable, node, language }) => {
-  it.each(outside)('may not reach outside: %s', (_, path) => {
+describe.each(pure)('pure code in $folder', ({ outside, unportable, node, language }) => {
+  it.each(outside)('may not access the host environment: %s', (_, path) => {
     expect(about(path, PURITY)).toContain('eslint/no-restricted-globals')
   })
 
-  it.each(unportable)('may not differ between machines: %s', (_, path) => {
+  it.each(unportable)('may not use machine-dependent functions: %s', (_, path) => {
     expect(about(path, PURITY)).toEqual(['eslint/no-restricted-properties'])
   })
 
-  it('has no Node', () => {
+  it('may not import Node.js modules', () => {
     expect(about(node, PURITY)).toEqual(['eslint/no-restricted-imports'])
   })
 
-  it('may use the language itself', () => {
+  it('may use deterministic built-ins', () => {
     expect(about(language, PURITY)).toEqual([])
   })
 })
 
-it.each(SYNCHRONOUS)('%s is synchronous', path => {
+it.each(SYNCHRONOUS)('rejects asynchronous code in %s', path => {
   expect(about(path, PURITY)).toEqual(LATE.map(() => 'quorumble/synchronous'))
 })
 
-it.each(WITH_CLOCK)('%s may have a clock', path => {
+it.each(WITH_CLOCK)('allows clocks and randomness in %s', path => {
   expect(about(path, PURITY)).toEqual([])
 })
 
-it('a promise that nobody waits for is seen in the source and in tests, a value without a type in the source', () => {
+it('reports floating promises in source and tests, but untyped values only in source', () => {
   const lines = (path: string) =>
     said
       .get(path)!

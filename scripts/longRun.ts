@@ -1,8 +1,12 @@
 /**
- * `npm run sim:long`: thousands of seeds of every family, one process per core; with `--rooms`, people who come and go, and liars that think. How far it has come stands in vectors/, which is committed:
- * the run goes on with the same command, on any machine and after any change that leaves the histories as they are. Stop it whenever you like.
+ * `npm run sim:long` simulates thousands of seeds of every family, with one process per core. With
+ * `--rooms`, it simulates visitors who join and leave, and strategic Byzantine nodes.
  *
- * What runs is one bundle of the code as it was at the start, so that work on the sources can go on meanwhile. A failing seed is printed with the command that replays it.
+ * Progress is recorded in vectors/ and committed, so the run can be stopped at any time. The same
+ * command resumes it on any machine, as long as the code still produces the same histories.
+ *
+ * The simulator is bundled at the start, so the sources can be edited during a run. Each failing
+ * seed is printed with the command that replays it.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
@@ -22,19 +26,22 @@ import type { Campaign, LongRun, Sample, SeedResult, Slice } from './lib/longPla
 const root = fileURLToPath(new URL('..', import.meta.url))
 const FIGURES = `${root}docs/FIGURES.md`
 const BUNDLE = `${root}.cache/sim/long-${process.pid}.mjs`
-/** Seeds below are those of tests and of their simulator slices. */
+/** Lower seeds are reserved for the test suites. */
 const FIRST_SEED = 20_000
-/** Time between two lines of progress, and two copies of the record, ms. */
+/** How often to print progress and save the record. */
 const REPORT_MS = 30_000
-/** Liars of `--attack` that need a stage of their own. */
+/** Adversaries that need their own `--attack` scenario. */
 const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phantom', 'echo', 'clone', 'gate', 'claimant'] as const satisfies readonly LiarKind[]
-/** Virtual minutes of each seed. A liar alone shows what it can do in some sixty blocks. */
+/** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
 const ROOM_SEEDS = { open: 150, liar: 100, visitors: 75, otherVisitors: 5 } as const
-/** What takes longer is no sample for every run of the tests. */
+/** Campaigns with longer seeds are too slow to verify on every test run. */
 const SAMPLE_MINUTES = 10
-/** Each process has one core, and little of what a simulation makes lives long: it is collected seldom. */
+/**
+ * Each process has one core, and a simulation allocates mostly short-lived objects, so a large
+ * young generation is faster.
+ */
 const MEMORY = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
 
 const { values } = parseArgs({
@@ -56,7 +63,7 @@ const { values } = parseArgs({
   }
 })
 
-/** Where the record is, and its place in docs/FIGURES.md. */
+/** The path of the record, and the marker of its section in docs/FIGURES.md. */
 const [RECORD, PLACE] = values.rooms ? [`${root}vectors/roomRun.json`, 'sim:rooms'] : [`${root}vectors/longRun.json`, 'sim:long']
 
 function stop(sentence: string): never {
@@ -87,7 +94,7 @@ if (values.help) {
 
 const commitOf = (): string => execFileSync('git', ['rev-parse', '--short=10', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim()
 
-/** One file with the simulator's command line; packages stay outside. */
+/** Bundles the simulator CLI into one file. npm packages remain external. */
 async function bundle(): Promise<void> {
   const built = await build({
     root,
@@ -108,7 +115,7 @@ async function bundle(): Promise<void> {
   writeFileSync(BUNDLE, code)
 }
 
-/** Rooms with an authority: the room mix, visitors, and each kind of liar. */
+/** Returns the campaigns for rooms with an authority: the room mix, visitors and each adversary. */
 function roomCampaigns(): Campaign[] {
   const families = FAMILIES.map(({ name }) => name)
   const base = { rules: RULES_VERSION, mode: null, nodes: 4, byzantine: 1 }
@@ -127,7 +134,10 @@ function roomCampaigns(): Campaign[] {
   ]
 }
 
-/** Mode 0 of each family with four nodes and with seven; its other modes with four. */
+/**
+ * Returns the campaigns to run. Without `--rooms`, each family's default mode runs with four and
+ * seven nodes, and its other modes with four.
+ */
 function campaigns(): Campaign[] {
   if (values.rooms) return roomCampaigns()
   const small = whole('seeds', 0)
@@ -195,12 +205,15 @@ const optionsOf = (campaign: Campaign, recordMinutes: number, firstSeed: number,
   return [...Object.entries(options).flatMap(([name, value]) => (value == null ? [] : [`--${name}`, String(value)])), ...(leaks ? ['--leaks'] : [])]
 }
 
-// ------------------------------------------------------------------------------------------------------------- running
+// ----------------------------------------------------------------------------------------- running
 
 const running = new Set<ChildProcess>()
 let stopping = false
 
-/** Runs seeds in a process of their own. @returns its time, ms */
+/**
+ * Runs seeds in a child process.
+ * @returns the elapsed time in milliseconds
+ */
 function simulate(options: string[], take: (result: SeedResult) => void): Promise<number> {
   const began = performance.now()
   const child = spawn(process.execPath, [...MEMORY, BUNDLE, '--json', '--trust-own', ...options], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -209,7 +222,8 @@ function simulate(options: string[], take: (result: SeedResult) => void): Promis
   return new Promise((resolve, reject) => {
     child.on('close', code => {
       running.delete(child)
-      // Also with a seed that has failed, which its own line has told.
+      // The simulator exits with 0 even if a seed failed, because that seed's result line reports
+      // the failure.
       if (code === 0 || stopping) resolve(performance.now() - began)
       else reject(new Error(`the simulator ended with ${String(code)}: ${options.join(' ')}`))
     })
@@ -226,11 +240,11 @@ async function runSlice(run: LongRun, { campaign: place, slice, firstSeed, seeds
     console.log(`FAILED ${nameOf(campaign)} seed ${result.seed}: ${result.failed.message}\n  replay: npm run sim -- ${replay} --verbose`)
     save(run)
   })
-  // Not before: several slices end while another one is awaited.
+  // Add the time only after the await, because other slices update the total in the meantime.
   run.processMs += took
 }
 
-/** Several at a time, each worker with the next one. */
+/** Processes the items in `work` with up to `jobs` running at a time. */
 async function share<T>(work: T[], jobs: number, perform: (item: T) => Promise<void>): Promise<void> {
   const worker = async (): Promise<void> => {
     for (let item = work.shift(); item !== undefined && !stopping; item = work.shift()) await perform(item)
@@ -238,7 +252,10 @@ async function share<T>(work: T[], jobs: number, perform: (item: T) => Promise<v
   await Promise.all(Array.from({ length: jobs }, worker))
 }
 
-/** @returns how many recorded histories this code makes otherwise */
+/**
+ * Replays the samples.
+ * @returns how many of them no longer produce the recorded history
+ */
 async function verify(run: LongRun, samples: Sample[], jobs: number): Promise<number> {
   let differing = 0
   await share([...samples], jobs, async ({ campaign, seed, logHash }) => {

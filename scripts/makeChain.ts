@@ -1,7 +1,16 @@
 /**
- * `node --import tsx scripts/makeChain.ts '{"blocks":301,"agents":120,"validators":30,"changes":4,"replaced":8}'`: a chain of real blocks on a server's disk, made without waiting for its heights. Every
- * block is built by the rules, signed by the proposer whose turn it is, and made final by a certificate of a quorum of its own validator set. An archive node takes them in as gossip and commits them, so
- * the disk is the one that it would have if it had been there all along. Prints a JSON object: network id, height and hash of the newest block, and a data folder (`QUORUMBLE_DATA`) that is the caller's.
+ * Generates a server data directory that holds a long chain of real blocks, without waiting for
+ * block intervals.
+ *
+ * Usage: `node --import tsx scripts/test/fixtures/makeChain.ts
+ * '{"blocks":301,"agents":120,"validators":30,"changes":4,"replaced":8}'`
+ *
+ * Each block follows the protocol rules, is signed by its first-ranked proposer, and is finalised
+ * by a quorum of its validator set. An archive node receives the blocks as gossip and commits them,
+ * so the database is the same as if it had followed the chain live.
+ *
+ * The script prints a JSON object with the network id, the height and hash of the newest block, and
+ * a data directory (`QUORUMBLE_DATA`) that the caller owns.
  */
 import { createHash } from 'node:crypto'
 import { cp, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises'
@@ -38,31 +47,41 @@ import { nodeFastSign } from '../src/platform/crypto/nodeFast'
 import { openLevelStore } from '../src/platform/headless/levelStore'
 
 export interface ChainOptions {
-  /** Height of the newest block; no multiple of the epoch length, so that a state header can show it. */
+  /**
+   * The height of the newest block. It must not be a multiple of the epoch length, so that a state
+   * header can prove it.
+   */
   blocks: number
-  /** Agents in the registry at the end, founders included. */
+  /** The final number of registered agents, including the founders. */
   agents: number
   validators: number
-  /** How often the validator set changes, evenly spread. */
+  /** The number of validator set changes, which are spread evenly over the chain. */
   changes: number
-  /** Members replaced at each change. */
+  /** The number of validators replaced in each change. */
   replaced: number
-  /** Set: the room can go on, with so many milliseconds between two blocks. It is open, and the first agent, who alone has a vote, is its authority and the server that takes up the chain. */
+  /**
+   * If set, the room can continue live with this block interval. It is then an open room whose
+   * first agent is the only validator, the authority, and the identity of the server that loads the
+   * chain.
+   */
   livingMs?: number
 }
 
 export interface MadeChain {
   networkId: string
-  /** Of the newest block. */
+  /** The height of the newest block. */
   height: number
   hash: string
-  /** A data folder for a server (`QUORUMBLE_DATA`), the caller's to use up and to remove. */
+  /** A server data directory (`QUORUMBLE_DATA`). The caller may modify it and must delete it. */
   dataDir: string
 }
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const cache = join(root, '.cache/chains')
-/** What decides about a block or about the disk: when any of it changes, the chain is made anew. */
+/**
+ * The sources that determine the blocks or the storage format. A change to any of them invalidates
+ * the cached chains.
+ */
 const SOURCES = [
   'src/core',
   'src/node/blocks/finality.ts',
@@ -74,25 +93,35 @@ const SOURCES = [
   'scripts/makeChain.ts'
 ]
 
-/** Registrations in one block. */
 const REGISTRATIONS = 100
-/** One vote. */
+/** The deposit that gives a validator a weight of one. */
 const DEPOSIT = TIERS.find(({ name }) => name === 'bronze')!.deposit
-/** Enough for that and for fees: here the later validators need not earn it first. */
+/** Covers the deposit and fees, so that later validators do not have to earn them first. */
 const GRANT = 2n * DEPOSIT
-/** Heights before the one that decides a change at which the newcomers deposit and the others leave: one epoch's end decides both. */
+/**
+ * How many blocks before a set change is decided the new validators deposit and the old ones leave.
+ * Both then take effect at the end of the same epoch.
+ */
 const DEPOSIT_BEFORE = STAKE_AGE
 const LEAVE_BEFORE = 2
-/** Blocks in one write: one by one, the disk would be all that is waited for. */
+/** Blocks are written in batches, because single writes would dominate the running time. */
 const BLOCKS_PER_WRITE = 200
-/** Nobody leaves by silence: heartbeats of a thousand agents would be all that the blocks hold. */
+/**
+ * Heartbeats effectively never expire. Otherwise a thousand agents would fill the blocks with them.
+ */
 const HEARTBEAT_TTL = 1_000_000
-/** The archive's key is no agent's. It is not kept: each server that takes up the chain has its own. */
+/**
+ * The key index of the archive node, which is not an agent. The key is not stored, so each server
+ * that loads the chain creates its own.
+ */
 const SERVER = 0xffff_ffff
 
 const secretAt = (number: number): Uint8Array => taggedHash('long-chain-key', u32le(number))
 
-/** @returns a fresh copy of the chain with these options; it is made once, and kept in `.cache/` */
+/**
+ * Returns a fresh copy of the chain with these options. The chain is generated once and cached in
+ * `.cache/`.
+ */
 async function chainOf(options: ChainOptions): Promise<MadeChain> {
   const kept = join(cache, await nameOf(options))
   const summary = async (): Promise<Omit<MadeChain, 'dataDir'>> => JSON.parse(await readFile(join(kept, 'chain.json'), 'utf8')) as Omit<MadeChain, 'dataDir'>
@@ -115,7 +144,10 @@ async function nameOf(options: ChainOptions): Promise<string> {
   return hash.digest('hex').slice(0, 16)
 }
 
-/** A folder that is there is whole. */
+/**
+ * Generates the chain in a temporary folder and then renames it, so a cached folder is always
+ * complete.
+ */
 async function make(options: ChainOptions, kept: string): Promise<void> {
   await mkdir(cache, { recursive: true })
   const folder = await mkdtemp(join(cache, 'making-'))
@@ -134,7 +166,7 @@ async function make(options: ChainOptions, kept: string): Promise<void> {
     await rename(folder, kept)
   } catch (error) {
     await rm(folder, { recursive: true, force: true })
-    // Somebody else has made it meanwhile.
+    // Ignore the error if another process has generated the same chain in the meantime.
     if ((await stat(kept).catch(() => null)) === null) throw error
   }
 }
@@ -145,9 +177,12 @@ class Maker {
   readonly #signers: Signer[]
   readonly #byKey: ReadonlyMap<string, Signer>
   readonly #core: NodeCore
-  /** What the maker has built need not be executed a second time. */
+  /**
+   * The state after the block that was just built, so that the node does not execute the block
+   * again.
+   */
   readonly #built = new Map<string, Result<WorldState>>()
-  /** Heights whose end of an epoch decides another set. */
+  /** The epoch-end heights at which a new validator set is decided. */
   readonly #decisions: readonly number[]
   #batch: CommitBatch = EMPTY_BATCH
   #registered: number
@@ -178,7 +213,7 @@ class Maker {
     const opened = NodeCore.open({ genesis, signer, name: null, role: 'archive', rules: { executions } }, null, TEST_TIME)
     assert(opened.ok, 'a node opens without a disk')
     this.#core = opened.value
-    // The very same, so that a ranking is worked out once.
+    // Sharing the node's rules object means that each ranking is computed only once.
     this.rules = this.#core.rules
   }
 
@@ -222,7 +257,7 @@ class Maker {
     const announce = { header: built.header, signature, parentCertificate: [], body: [built.transactions] }
     this.#give({ kind: 'announce', value: announce }, timestamp)
     this.#give({ kind: 'certificate', value: this.#finality(height, hash, state) }, timestamp)
-    // A snapshot is written a slice at each turn.
+    // Each tick writes one slice of a pending snapshot.
     this.#take({ type: 'tick' }, timestamp)
     assert(this.#core.tree.final.height === height, 'the block is final')
   }
@@ -233,14 +268,18 @@ class Maker {
     return signer
   }
 
-  /** By as few members as suffice. */
+  /** Builds a finality certificate signed by the smallest possible quorum. */
   #finality(height: number, hash: Uint8Array, { currentSet }: WorldState) {
     const members = [...currentSet.weights.keys()].slice(0, quorumWeight(currentSet.total))
     const votes = members.map(key => [key, signVote(this.rules.networkId, { kind: VOTE_FINALISE, height, hash }, this.#signerOf(key))] as const)
     return makeCertificate(VOTE_FINALISE, height, hash, new Map(votes))
   }
 
-  /** At first everybody registers; then two agents a block send each other something; and now and then some validators make room for others. */
+  /**
+   * Returns the transactions for a block. The first blocks register all agents. Later blocks
+   * contain transfers between two agents, or the deposits and departures for a validator set
+   * change.
+   */
   #transactions(height: number, state: WorldState): Transaction[] {
     const { networkId } = this.rules
     const { agents, validators, replaced } = this.#options
@@ -260,7 +299,7 @@ class Maker {
         return signTransaction(networkId, body, signer)
       })
     }
-    // Those who never hold a vote, in turn.
+    // The agents that never become validators take turns to send transfers.
     const payers = this.#signers.slice(validators + this.#options.changes * replaced)
     if (payers.length < 2) return []
     const [payer, other] = [payers[this.#senders++ % payers.length]!, payers[this.#senders++ % payers.length]!]
@@ -270,7 +309,7 @@ class Maker {
     ]
   }
 
-  /** Whoever makes a signature here need not check it. */
+  /** Delivers a message as already verified, because this class created its signatures. */
   #give(message: MessageOf<GossipName>, now: number): void {
     this.#take({ type: 'gossip', from: '', message: message as Verified<MessageOf<GossipName>> }, now)
   }
@@ -280,7 +319,7 @@ class Maker {
   }
 }
 
-/** Two commits as one, in which the later one wins. */
+/** Merges two commit batches. Values in the second take precedence. */
 function joined(first: CommitBatch, second: CommitBatch): CommitBatch {
   const chunks = new Map([...(first.snapshot?.chunks ?? []), ...(second.snapshot?.chunks ?? [])].map(chunk => [chunk.root, chunk]))
   const snapshot = second.snapshot ?? first.snapshot

@@ -1,11 +1,14 @@
 // @ts-check
 /**
- * Makes what the installed package consists of: the page in `dist/`, the programs in `program/`. npm runs it as `prepare` when it packs this folder, and when it installs the project from its
- * repository. An ordinary `npm install` in a checkout runs `prepare`, too, and needs neither.
+ * Builds the contents of the npm package: the page in `dist/` and the programs in `program/`.
+ *
+ * npm runs this as the `prepare` script when it packs the project or installs it from its
+ * repository. A plain `npm install` in a checkout also runs `prepare`, and the build is skipped in
+ * that case.
  */
 import { ensureInstalled } from './lib/setup.mjs'
 
-/** npm says so when it packs, and only then. */
+/** npm sets this variable only when it packs. */
 const packs = process.env.npm_package_resolved !== undefined
 if (packs || process.env.npm_lifecycle_event !== 'prepare') {
   await ensureInstalled()

@@ -52,7 +52,7 @@ function collectFromTables(add) {
 const flatten = names =>
   Object.entries(names).flatMap(([category, groups]) => Object.entries(groups).flatMap(([group, list]) => list.map(name => [category, group, name])))
 
-/** One line per group, sorted. */
+/** Formats the names as sorted JSON with one line per group. */
 function format(entries) {
   const names = new Map()
   for (const [category, group, name] of entries) {
@@ -85,10 +85,10 @@ const ID = 'ab'.repeat(32)
 it.each([
   ...['', 'chain', 'chain/block/7', 'experiment', 'lab', 'node', 'miner', 'alliances', 'proof', 'proof/head', 'agent', 'agent/shared/abc'],
   ...['learn', 'learn/concepts', 'learn/messages', 'learn/messages/vote', 'memes', 'memes/gallery', `memes/meme/${ID}`, `memes/remix/${ID}`, `room/${ID}`]
-])('recognises the address #/%s', path => {
+])('recognises the route #/%s', path => {
   expect(parseRoute(`#/${path}`).screen).not.toBe(parseRoute('#/no-such-screen').screen)
 })
 
-it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])('recognises the address #/lab/%s', path => {
+it.each(['levels', 'level/20', 'lessons', 'lesson/12', 'rules', 'rule/leader-only', 'rule/leader-only/19', 'room'])('recognises the route #/lab/%s', path => {
   expect(pageOf(path)).not.toEqual(pageOf('no-such-page'))
 })

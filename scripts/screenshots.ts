@@ -1,8 +1,14 @@
 /**
- * `npm run screenshots`: photographs every state of the built page, in both themes on a laptop and on a phone, into `.cache/screenshots/`; `index.html` there shows all of them. Those that
- * docs/SCREENS.md shows, and the README's moving picture, are renewed in docs/screenshots/. The pictures are of the real thing: the real server with an empty data folder, tabs that vote, and
- * blocks that they made. With `--moving` only the moving picture is made, with `--only room,poll` only pictures of these names are taken. With
- * `--drawings <folder>` the page shows the drawings of that folder, too, each beside the states whose names begin with the same word.
+ * `npm run screenshots` captures every state of the built page, in both themes and at laptop and
+ * phone size. It uses a real server with an empty data directory, and tabs that vote and propose
+ * blocks.
+ *
+ * The screenshots and an `index.html` overview go to `.cache/screenshots/`. Those that
+ * docs/SCREENS.md uses, and the README's animation, are also updated in docs/screenshots/.
+ * - `--moving` records only the animation.
+ * - `--only room,poll` captures only the named states.
+ * - `--drawings <folder>` adds the design drawings in that folder to the overview, each next to the
+ *   states whose names start with the same word.
  */
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -22,36 +28,44 @@ import { encodeFilm, film } from './lib/movingPicture'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const documented = join(root, 'docs', 'screenshots')
 
-/** Tabs that are nodes; with the server five, so that one may fail. */
+/** Four tabs and the server make five validators, which tolerates one failure. */
 const TABS = 4
-/** Fast blocks: two epochs pass in half a minute, and then all of them vote. */
+/** A short interval, so that all tabs become validators within half a minute. */
 const BLOCK_INTERVAL_MS = 1500
-/** Two epochs and a heartbeat's lifetime, on a busy machine. */
+/** Allows for two epochs and a heartbeat lifetime on a busy machine. */
 const PATIENCE_MS = 120_000
-/** Final blocks that all five have voted for before the first picture, so that lists and strips are full of them. */
+/**
+ * How many blocks all five validators finalise before the room is captured, so that the lists and
+ * block strips are full.
+ */
 const VOTED_BLOCKS = 8
-/** The seed of the simulation that is photographed, hex: two runs of this script show the same five nodes. */
+/** A fixed simulation seed (hex), so that every run shows the same five nodes. */
 const SIMULATION_SEED = '5eed'
-/** A clone of this repository should not weigh more than its code. */
+/** Committed screenshots should not make up most of the repository's size. */
 const MAX_PICTURE_BYTES = 200 * 1024
 
-/** What the page remembers for its reader: no announcements, for they slide over what the picture is about. */
+/**
+ * Page settings that turn announcements off, because they would cover the subject of a screenshot.
+ */
 const QUIET = JSON.stringify({ announcements: false })
 
-/** The moving picture on top of the README: the practice room, two thirds as large as on a screen. */
+/** The README's animation shows the practice room at two thirds of its screen size. */
 const MOVING = { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 2 / 3, colorScheme: 'dark' } as const
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } as const
 const FRAME_MS = 150
 const MOVING_QUALITY = 0.6
 const MAX_MOVING_BYTES = 400 * 1024
 
-/** The part of `window.quorumble` that this script calls beyond what the specifications do. */
+/**
+ * The parts of `window.quorumble` that this script needs in addition to those the end-to-end tests
+ * use.
+ */
 interface PicturedApi {
   submit(intent: { kind: 'transfer'; to: string; amount: string } | { kind: 'poll'; question: string; options: string[] }): Promise<{ ok: boolean }>
   block(height: number): Promise<{ ok: true; value: { proposer: string; proposerName: string; transactionList: { kind: string }[] } } | { ok: false }>
 }
 
-/** A browser of its own, as far as pages can tell. */
+/** Creates an isolated browser context with announcements turned off. */
 const newContext = (browser: Browser, url: string, look: BrowserContextOptions = {}): Promise<BrowserContext> =>
   browser.newContext({ ...look, storageState: { cookies: [], origins: [{ origin: url, localStorage: [{ name: 'quorumble.settings', value: QUIET }] }] } })
 
@@ -60,13 +74,16 @@ const submit = (page: Page, intent: Parameters<PicturedApi['submit']>[0]) =>
 
 async function goTo(page: Page, hash: string): Promise<void> {
   await page.evaluate(to => void (location.hash = to), hash)
-  // What was said about the last step would cover this one.
+  // A toast from the previous step would cover the next screenshot.
   await page.locator('.toast.shown').waitFor({ state: 'hidden', timeout: PATIENCE_MS })
 }
 
 const blockAt = (page: Page, height: number) => page.evaluate(at => (window.quorumble as unknown as PicturedApi).block(at), height)
 
-/** Sends a transfer to another agent, the maker of a late block, and waits for the final block that holds it. */
+/**
+ * Sends a transfer to the proposer of a recent block, and returns the height of the final block
+ * that includes it.
+ */
 async function heightOfTransfer(page: Page): Promise<number> {
   const { finalHeight: before, name } = await status(page)
   let to = ''
@@ -105,14 +122,17 @@ async function photographPractice(camera: Camera, browser: Browser, url: string)
   await context.close()
 }
 
-/** A block becomes final; a node is knocked offline; the others go on. */
+/**
+ * Records the README's animation, in which blocks become final, one node goes offline and the
+ * others continue.
+ */
 async function filmSimulation(browser: Browser, url: string): Promise<void> {
   const context = await newContext(browser, url, MOVING)
   const page = await openPage(context, `${url}/?seed=${SIMULATION_SEED}#/experiment`)
   await page.locator('.strip a[data-status="final"]').nth(4).waitFor({ timeout: PATIENCE_MS })
   const shots = await film(page, FRAME_MS, async () => {
     await page.waitForTimeout(5000)
-    // It may lie below: a click of the mouse would scroll there.
+    // The button may be below the fold, and a mouse click would scroll the page.
     await page.getByRole('button', { name: 'Knock a node offline' }).evaluate(button => (button as HTMLElement).click())
     await page.waitForTimeout(7000)
   })
@@ -123,7 +143,7 @@ async function filmSimulation(browser: Browser, url: string): Promise<void> {
   await context.close()
 }
 
-/** Only the server is here, and nobody has made anything yet. */
+/** Captures a room whose only peer is the server, before any memes or alliances exist. */
 async function photographAlone(camera: Camera, page: Page): Promise<void> {
   await page.locator('.strip a[data-status="final"]').nth(2).waitFor({ timeout: PATIENCE_MS })
   await camera.take(page, 'alone')
@@ -143,7 +163,10 @@ async function askWhy(page: Page, within: string): Promise<void> {
   await page.getByRole('dialog').getByRole('listitem').first().waitFor({ timeout: PATIENCE_MS })
 }
 
-/** It may still be on its way: closed too early, it would open over the next thing to press. */
+/**
+ * Waits for the dialog before closing it. A dialog that is still loading would otherwise open later
+ * and cover the next control.
+ */
 async function closeDialog(page: Page): Promise<void> {
   await page.getByRole('dialog').waitFor({ timeout: PATIENCE_MS })
   await page.keyboard.press('Escape')
@@ -196,7 +219,7 @@ async function photographScreens(camera: Camera, page: Page, friend: Page): Prom
   await closeDialog(page)
 }
 
-/** Opened by the link of an invitation. */
+/** Captures a phone that joins through an invitation link. */
 async function photographPhone(camera: Camera, browser: Browser, server: RunningServer, networkId: string): Promise<void> {
   const { url } = server
   const context = await newContext(browser, url, PHONE)
@@ -211,7 +234,10 @@ async function photographPhone(camera: Camera, browser: Browser, server: Running
   await context.close()
 }
 
-/** The wall, the teacher's screen and a student's page while the room is split. */
+/**
+ * Captures the projector view, the teacher's screen and a student's page during a partition
+ * exercise.
+ */
 async function photographClass(camera: Camera, browser: Browser, server: RunningServer, student: Page): Promise<void> {
   const wall = await openPage(await newContext(browser, server.url), `${server.url}/#/class`)
   const teacher = await openPage(await newContext(browser, server.url), /http\S+#\/class\/teacher=[\w-]+/.exec(server.output())![0])
@@ -240,7 +266,7 @@ async function photographClass(camera: Camera, browser: Browser, server: Running
   for (const page of [wall, teacher]) await page.context().close()
 }
 
-/** One after the other goes, until nothing is final any more. */
+/** Captures the failure states: a disconnected tab, a lost quorum and an offline device. */
 async function photographTroubles(camera: Camera, server: RunningServer, tabs: readonly Page[]): Promise<void> {
   const [page, friend] = tabs as [Page, Page]
   await page.getByRole('button', { name: /^Cut me off/ }).click()
@@ -295,7 +321,7 @@ async function photographAll(camera: Camera, browser: Browser, server: RunningSe
   await photographTroubles(camera, server, tabs)
 }
 
-/** Those that the documents show are part of the repository. */
+/** Copies the screenshots that docs/SCREENS.md uses into the repository. */
 async function renewDocumented(camera: Camera): Promise<void> {
   const shown = (await readFile(join(root, 'docs', 'SCREENS.md'), 'utf8')).matchAll(/screenshots\/([\w-]+\.png)/g)
   for (const [, name] of shown) {
@@ -306,7 +332,10 @@ async function renewDocumented(camera: Camera): Promise<void> {
   }
 }
 
-/** Looked up first: three minutes later nobody wants to hear that the folder is not there. */
+/**
+ * Lists the images in a folder. It is called first, so that a wrong path fails before minutes of
+ * capturing.
+ */
 async function drawingsIn(folder: string | undefined): Promise<string[]> {
   if (folder === undefined) return []
   const names = await readdir(folder)

@@ -1,5 +1,8 @@
 // @ts-check
-/** `npm start`: installs what is missing, builds the page when it is stale, and runs the server in this terminal. */
+/**
+ * `npm start` installs missing packages, rebuilds the page if it is stale, and runs the server in
+ * the foreground.
+ */
 import { spawn } from 'node:child_process'
 import { whenLeftByNpm } from './lib/leftByNpm.mjs'
 import { ensurePage } from './lib/page.mjs'
@@ -12,7 +15,7 @@ const args = process.argv.slice(2)
 const isAnswered = ['--help', '-h', '--version'].some(question => args.includes(question))
 if (!isAnswered) ensurePage('npm start')
 
-// The channel is how the server learns that this process was killed.
+// The server detects that this process was killed when the IPC channel closes.
 const server = spawn(process.execPath, ['--import', 'tsx', 'headless/main.ts', ...args], { cwd: root, stdio: ['inherit', 'inherit', 'inherit', 'ipc'] })
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) process.on(signal, () => server.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal))
 whenLeftByNpm(() => server.kill('SIGTERM'))

@@ -1,5 +1,5 @@
 // @ts-check
-/** A rule of oxlint for code that answers at once: no function that waits, and nothing that is loaded late. */
+/** An oxlint rule that forbids async functions and dynamic imports in synchronous code. */
 
 /** @typedef {{async?: boolean}} Node */
 /** @typedef {{report: (problem: {node: Node, message: string}) => void}} Context */

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm test` and `npm run test:all [-- --shard 3/8]`; lib/testPlan.mjs decides what each runs.
+ * Runs `npm test` and `npm run test:all [-- --shard 3/8]`. testPlan.mjs decides what each includes.
  * After the build, every stage runs even if another fails. The last line is "N passed, N failed".
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
@@ -21,7 +21,7 @@ import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './lib/testPlan.mjs
  */
 
 const MINUTE_MS = 60_000
-/** These only end a stage that hangs. */
+/** These timeouts are generous, and exist only to end a stage that hangs. */
 const TIMEOUT_MS = { build: 3 * MINUTE_MS, unit: 30 * MINUTE_MS, sim: 10 * MINUTE_MS, e2e: 60 * MINUTE_MS, browsers: 20 * MINUTE_MS, model: 10 * MINUTE_MS }
 /** A simulation allocates mostly short-lived objects, so a large young generation is faster. */
 const SIMULATOR_GC_FLAGS = ['--single-threaded-gc', '--min-semi-space-size=32', '--max-semi-space-size=32']
@@ -46,7 +46,13 @@ const counts = []
 /** @type {string[]} */
 const replayCommands = []
 
-/** @param {string} name @param {Ending} ending @param {Count} count @param {string[]} commands that replay its failures */
+/**
+ * Records and prints the result of a stage.
+ * @param {string} name
+ * @param {Ending} result
+ * @param {Count} count
+ * @param {string[]} commands the commands that replay its failures
+ */
 function record(name, { seconds, timedOut }, count, commands) {
   counts.push(count)
   if (count.failed > 0) replayCommands.push(...commands)
@@ -56,7 +62,9 @@ function record(name, { seconds, timedOut }, count, commands) {
 
 /**
  * Records a stage that counts as one test. Its output is shown only if it failed.
- * @param {string} name @param {string} command that replays it @param {Ending} ending
+ * @param {string} name
+ * @param {string} command the command that replays the stage
+ * @param {Ending} result
  */
 function recordSingle(name, command, ending) {
   if (!ending.ok) console.log(ending.output.trimEnd())

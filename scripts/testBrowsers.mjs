@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run test:browsers`: the suite in e2e/browsers, in Chromium, Firefox and WebKit. Installs and
- * builds what is missing, and ends with the line `N passed, N failed`.
+ * `npm run test:browsers` runs the suite in e2e/browsers in Chromium, Firefox and WebKit. It
+ * installs and builds anything that is missing, and ends with the line `N passed, N failed`.
  *
  * `--screenshots` also saves every screen, and contact sheets, in .cache/browsers. All other
  * arguments go to Vitest, for example `mixedRoom -t "plain-http"`.

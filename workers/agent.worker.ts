@@ -1,4 +1,7 @@
-/** Where a person's script runs: the interpreter, and nothing that it could reach beside it. */
+/**
+ * The worker that runs users' agent scripts. It contains only the interpreter, so there is nothing
+ * else for a script to reach.
+ */
 import { serveSandbox } from '../src/platform/sandbox/serve'
 import type { SandboxJob } from '../src/platform/sandbox/serve'
 

@@ -1,4 +1,7 @@
-/** Judges signatures for the node of a tab, so that the node can go on meanwhile. One answer per question, in their order. */
+/**
+ * The worker that verifies signatures for a tab's node, so that the node is not blocked. It sends
+ * one reply per request, in request order.
+ */
 import { packVerdicts, unpackChecks } from '../src/core/crypto/checkBatch'
 import { VerificationCache } from '../src/core/crypto/verificationCache'
 import { createAsyncVerifier } from '../src/core/crypto/verifier'

@@ -1,13 +1,21 @@
-/** The node of a tab. The first message brings the page's WebRTC broker; from then on Comlink speaks. */
+/**
+ * The worker that runs a tab's node. The first message carries the port of the page's WebRTC
+ * broker, and all later messages go through Comlink.
+ */
 import { expose } from 'comlink'
 import { RTC_PORT_MESSAGE } from '../src/bridge/api'
 import { LISTENING } from '../src/bridge/surelyWorker'
 import { NodeService } from '../src/tab/nodeService'
 
-// A relayed connection is a stream of the connection to the relay. When the other end closes it, ours closes for writing at once, while frames that came before are still
-// read out of its buffer; a multiplexer that answers one of them (a ping, a window) writes to the closed stream, and what that throws leaves an event handler of libp2p,
-// where nobody catches it. libp2p has aborted the stream by then and nothing is lost, but the page would take it for the worker's end. In Node the relay only pipes such
-// streams, and pipes catch it.
+// Suppress a harmless uncaught error from libp2p, which the page would mistake for a crash of this
+// worker.
+//
+// A relayed connection is a stream within the connection to the relay. When the remote end closes
+// it, our end immediately closes for writing, but buffered frames are still being read. If the
+// multiplexer replies to one of them (a ping or a window update), it writes to the closed stream
+// and throws inside a libp2p event handler. libp2p has already aborted the stream by then, so no
+// data is lost. The relay in Node is not affected, because it only pipes such streams and the pipes
+// catch the error.
 self.addEventListener('error', event => {
   if ((event.error as Error | null)?.name === 'StreamStateError') event.preventDefault()
 })

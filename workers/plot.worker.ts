@@ -1,4 +1,4 @@
-/** The plots of a tab's agent. */
+/** The worker that generates and scans the plots of a tab's agent. */
 import { expose } from 'comlink'
 import { PlotService } from '../src/node/plots/plotService'
 import { breathe } from '../src/platform/breathe'

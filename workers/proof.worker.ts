@@ -1,4 +1,4 @@
-/** Checks proof files for the page. */
+/** The worker that verifies proof files for the page. */
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
 import { createWebCryptoFast } from '../src/platform/crypto/webCryptoFast'

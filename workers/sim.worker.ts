@@ -1,4 +1,4 @@
-/** The simulator of a tab, in its own thread. */
+/** The worker that runs a tab's simulator. */
 import { expose } from 'comlink'
 import { LISTENING } from '../src/bridge/surelyWorker'
 import { systemClock } from '../src/platform/systemClock'
@@ -8,10 +8,11 @@ import { tabComputeThread } from '../src/tab/computeThread'
 
 const platform = async (): Promise<SimPlatform> => ({ fastVerify: null, openJudge: () => tabComputeThread(true) })
 
-/** Half a megabyte that only somebody's own rules need. */
+/** Loaded on demand, because the sandbox is half a megabyte and only user-written rules need it. */
 const openSandbox = async () => (await import('../src/platform/sandbox/quickjs')).openSandbox()
 
-// What fails between two calls of the page would stop the show without a word: this way the page hears that its worker has failed.
+// Report unhandled rejections to the page as worker errors. Otherwise a failure between two calls
+// would stop the simulation silently.
 self.addEventListener('unhandledrejection', ({ reason }) => reportError(reason))
 
 expose(new SimService(platform, systemClock, openSandbox))

@@ -1,4 +1,7 @@
-/** Chromium, Firefox, WebKit and the server in one room. Each test continues from the previous one. */
+/**
+ * Tests Chromium, Firefox, WebKit and the server in one room. Each test continues from the previous
+ * one.
+ */
 import { describe, expect, it } from 'vitest'
 import { serverStatus, waitForAgreement } from '../support/node'
 import { waitFor } from '../support/wait'
@@ -82,7 +85,7 @@ describe.each([
   })
 
   it('keeps each identity across a reload, and votes again', async () => {
-    // One at a time: the other three remain a quorum.
+    // Reload one tab at a time, so that the other three nodes remain a quorum.
     for (const tab of tabs) {
       const { agentId, name, networkId, finalHeight } = await tab.status()
       expect(await tab.errors(), tab.engine).toEqual([])

@@ -1,4 +1,7 @@
-/** Every screen in every engine, at laptop and phone width. Each test continues from the previous one. */
+/**
+ * Checks the layout of every screen in every engine, at laptop and phone width. Each test continues
+ * from the previous one.
+ */
 import { afterAll, describe, expect, it } from 'vitest'
 import { serverStatus } from '../support/node'
 import { ENGINES, LAPTOP, PHONE } from './support/driver'
@@ -12,7 +15,7 @@ interface Screen {
   name: string
   /** An address to switch to, or the steps that lead here from the previous screen. */
   reach: string | ((tab: Tab, room: Room) => Promise<void>)
-  /** Matches once the screen has its content. */
+  /** A selector that matches once the screen has its content. */
   ready: string
 }
 

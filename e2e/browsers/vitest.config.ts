@@ -4,7 +4,10 @@ import { defineConfig } from 'vitest/config'
 /** Every wait has its own deadline and message. This only ends a test that hangs without one. */
 const LAST_RESORT_MS = 900_000
 
-/** Chromium, Firefox and WebKit against the built page and the real server. */
+/**
+ * Runs the cross-browser suites in Chromium, Firefox and WebKit, against the built page and the
+ * real server.
+ */
 export default defineConfig({
   root: fileURLToPath(new URL('../..', import.meta.url)),
   test: {

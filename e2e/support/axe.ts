@@ -1,4 +1,4 @@
-/** What everybody needs of a screen: no violation that axe finds, and nothing wider than the window. */
+/** Checks a screen for accessibility violations (with axe) and for horizontal overflow. */
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import type { Page } from 'playwright-core'
@@ -24,12 +24,16 @@ async function violations(page: Page): Promise<string[]> {
   return found.violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => `${String(node.target)} (${node.failureSummary ?? ''})`).join('; ')}`)
 }
 
-/** @param name of the screen that is shown now @returns what is wrong with it, a sentence each */
+/**
+ * Audits the current screen at several widths and themes.
+ * @param name identifies the screen in the messages
+ * @returns one message per problem
+ */
 export async function audit(page: Page, name: string): Promise<string[]> {
   const found: string[] = []
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 900 })
-    // What depends on the width is laid out by the second frame.
+    // Width-dependent layout has settled by the second frame.
     await page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     if (wide > width) found.push(`${name} at ${width} px is ${wide} px wide`)

@@ -1,14 +1,18 @@
-/** What the camera of a phone makes of a screen that it is held up to. */
+/** Reads a QR code from a screenshot of a page, as a phone's camera would. */
 import decodeQR from 'qr/decode.js'
 import type { Page } from 'playwright-core'
 
-/** A camera tries for longer than a frame. */
+/** Gives the decoder longer than one frame, as a camera would. */
 const PATIENCE_MS = 5000
 
-/** @returns the text of the code on the screen. @throws where there is none */
+/**
+ * Returns the text of the QR code on the page.
+ * @throws if the page shows no readable code
+ */
 export async function readCode(screen: Page): Promise<string> {
   const picture = `data:image/png;base64,${(await screen.screenshot()).toString('base64')}`
-  // No page of ours, so nothing forbids it to look at a picture.
+  // Decode the screenshot in a blank page, which has no content security policy to block the data
+  // URL.
   const film = await screen.context().newPage()
   try {
     const { height, seen, width } = await film.evaluate(async from => {

@@ -1,15 +1,16 @@
-/** A real Chromium with the flags that every specification shares. */
+/** Launches real Chromium with the flags that all specs share. */
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { chromium, type Browser } from 'playwright-core'
 import { findChromium, hasUsableSandbox } from '../../scripts/lib/chromium.mjs'
 
-/** A browser on a busy two-core machine; more means that it does not start at all. */
+/** Enough for a busy two-core machine. A browser that takes longer is not going to start. */
 const LAUNCH_TIMEOUT_MS = 60_000
 
 /**
- * What a browser window starts beside the page and no specification looks at: each would have processes of its own for suggestions under its address bar. Only the last such flag counts,
- * so what Playwright turns off, and pages could notice, is named again.
+ * Browser features to disable. The omnibox popups would start extra processes for every window, and
+ * no spec needs them. Chromium honours only the last `--disable-features` flag, so this list
+ * repeats those of Playwright's entries that a page could notice.
  */
 const LEFT_OUT = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'],
@@ -17,7 +18,7 @@ const LEFT_OUT = [
   ...['MediaRouter', 'NetworkTimeServiceQuerying', 'OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning']
 ]
 
-/** No GPU, no first-run pages, no traffic of its own. */
+/** Disables the GPU, first-run pages and the browser's own background traffic. */
 export const FLAGS = [
   `--disable-features=${LEFT_OUT.join(',')}`,
   '--disable-gpu',
@@ -28,20 +29,31 @@ export const FLAGS = [
   '--disable-sync'
 ]
 
-/** Probed by `ordinaryChromium`, once per process. Root never has a sandbox. */
+/**
+ * Whether the sandbox works. `ordinaryChromium` probes this once per process. Root never has a
+ * sandbox.
+ */
 let sandboxed = process.getuid?.() === 0 ? false : undefined
 
-/** Call `ordinaryChromium` first. Tests load only our own pages, so they can do without a sandbox. */
+/**
+ * Call `ordinaryChromium` first. Tests load only our own pages, so they can do without a sandbox.
+ */
 export const sandboxFlags = () => (sandboxed === false ? ['--no-sandbox'] : [])
 
-/** A name of this machine in the shared browser: an origin that is no secure context, as a teacher's address on the LAN is none. */
+/**
+ * A host name that the shared browser maps to this machine. Like a teacher's LAN address, it is not
+ * a secure context.
+ */
 export const INSECURE_HOST = 'class.test'
 
-/** Part of util-linux, which every Debian has. */
+/** Part of util-linux, which every Debian system has. */
 const SETPRIV = '/usr/bin/setpriv'
 const ORDINARY = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url))
 
-/** @returns what to run as the browser, and in which environment: the same as a user's, whoever runs the tests. Rejects when there is none. */
+/**
+ * Returns the executable and environment that run Chromium with an ordinary user's scheduling
+ * rights, even if the tests run as root. Rejects if Chromium is not installed.
+ */
 export async function ordinaryChromium(): Promise<{ executablePath: string; env: Record<string, string> }> {
   const found = await findChromium()
   if (!found) throw new Error('There is no Chromium. "npm test" gets one; or set CHROMIUM_PATH.')
@@ -51,7 +63,7 @@ export async function ordinaryChromium(): Promise<{ executablePath: string; env:
   return { executablePath: ORDINARY, env: { ...env, ORDINARY_CHROMIUM: found } }
 }
 
-/** For Playwright's launch functions. */
+/** Returns the options for Playwright's launch functions. */
 export async function launchOptions(extraArgs: readonly string[]) {
   return {
     ...(await ordinaryChromium()),
@@ -62,17 +74,23 @@ export async function launchOptions(extraArgs: readonly string[]) {
   }
 }
 
-/** A browser whose contexts are all incognito: nothing survives it. */
+/** Launches a browser whose contexts are all incognito, so no data outlives it. */
 export async function launchBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   return chromium.launch(await launchOptions(extraArgs))
 }
 
-/** WebGPU on the processor: what a page does with a graphics card is done, slowly, on every machine. For a browser of one's own: while it works, no page of it gets a frame. */
+/**
+ * Flags that emulate WebGPU on the CPU, so that GPU code runs (slowly) on any machine. Use them
+ * only in a dedicated browser, because none of its pages can render while the emulated GPU is busy.
+ */
 export const GRAPHICS_CARD = ['--enable-unsafe-webgpu', '--use-webgpu-adapter=swiftshader']
 
 let shared: Promise<Browser> | null = null
 
-/** One browser for all files that run in this process; it ends with it. Whoever opens a context closes it. */
+/**
+ * Returns the browser shared by all spec files in this process, which exits with the process.
+ * Callers must close the contexts that they open.
+ */
 export async function sharedBrowser(): Promise<Browser> {
   if ((await shared)?.isConnected() !== true) shared = launchBrowser([`--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1`])
   return shared!

@@ -1,4 +1,7 @@
-/** A teacher, a wall and students, each at a device of their own. Whoever has a keyboard uses nothing else. */
+/**
+ * Drives a class in which the teacher, the projector view and each student have their own browser
+ * context. Devices with a keyboard are operated by keyboard only.
+ */
 import { devices } from 'playwright-core'
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { readCode } from './camera'
@@ -8,10 +11,10 @@ import type { Gaze } from './page'
 import type { RunningServer } from './server'
 import { waitFor } from './wait'
 
-/** Registration, a seat, and the tabs' own start, several times on two processors. */
+/** Allows several times what tabs need on two cores to start, register and become validators. */
 export const VOTES_MS = 60_000
 export const FINAL_MS = 40_000
-/** Whatever can be pressed on a teacher's screen with a full class. */
+/** Enough Tab presses to reach any control on the teacher's screen with a full class. */
 const MAX_TABS = 200
 const PHONE = { ...devices['Pixel 7'], viewport: { width: 390, height: 844 } }
 
@@ -50,8 +53,10 @@ export class Classroom {
   }
 
   /**
-   * Somebody types the address of the wall, or holds a phone up to its code, and says a name.
-   * @param copy another copy of the page, where the six letters of the wall are typed instead
+   * Adds a student, who opens the address from the projector view (or scans its QR code with a
+   * phone) and enters a name.
+   * @param copy the URL of another copy of the page, where the student types the six-letter class
+   *   code instead
    */
   async enter(name: string, { phone = false, copy = '' } = {}): Promise<Page> {
     const way = phone ? await readCode(this.wall) : copy === '' ? `${this.server.url}/` : copy
@@ -61,7 +66,8 @@ export class Classroom {
     await this.at(student, async () => {
       await student.getByLabel('Your name on the wall').fill(name)
       await press(student, /^Join as/)
-      // A tab that nobody looks at is on the wall all the same.
+      // Wait until the student has joined. The tab stays on the projector view after it is hidden
+      // again.
       await student
         .getByText(/^Class [A-Z]{6}, /)
         .first()
@@ -78,7 +84,7 @@ export class Classroom {
     await student.waitForURL(`${this.server.url}/**`)
   }
 
-  /** Somebody takes the device, does something, and puts it away. */
+  /** Makes the student's tab visible, runs `action`, and hides the tab again. */
   async at<T>(student: Page, does: () => Promise<T>): Promise<T> {
     await look(student)
     const done = await does()
@@ -91,7 +97,7 @@ export class Classroom {
     return waitFor(what, () => this.wall.locator('.wall').innerText(), isThere, ms)
   }
 
-  /** Until so many of the class have this word below their name. */
+  /** Waits until the projector view shows `state` under the names of exactly `count` students. */
   async states(state: string, count: number): Promise<void> {
     const said = () => this.wall.locator('.wall .state').allInnerTexts()
     await waitFor(`${count} of the class: ${state}`, said, all => all.filter(each => each === state).length === count, VOTES_MS)
@@ -104,7 +110,7 @@ async function openIn(contexts: BrowserContext[], url: string, options: BrowserC
   return openPage(context, url, gaze)
 }
 
-/** Goes there by the Tab key, or taps it on a phone. */
+/** Presses the Tab key until `target` has focus. */
 export async function reach(page: Page, target: ReturnType<Page['locator']>): Promise<void> {
   await target.waitFor()
   for (let tabs = 0; tabs < MAX_TABS; tabs++) {

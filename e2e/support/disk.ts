@@ -1,32 +1,38 @@
-/** What a specification reads of a tab's database, by its published layout and past the node that owns it. */
+/**
+ * Reads and manipulates a tab's IndexedDB database directly, using its documented layout and
+ * bypassing the node that owns it.
+ */
 import type { Page } from 'playwright-core'
 
 declare global {
   interface Window {
-    /** The result of a request to a database. */
+    /** Wraps an IndexedDB request in a promise. */
     settled?: <T>(request: IDBRequest<T>) => Promise<T>
   }
 }
 
-/** As text, because what runs in the page must not be touched by what runs these files. */
+/** Defines `window.settled`. The code is a string so that the test runner does not transform it. */
 export const SETTLED = `window.settled = request => new Promise((resolve, reject) => {
   request.onsuccess = () => resolve(request.result)
   request.onerror = () => reject(new Error(String(request.error)))
 })`
 
-/** Name of the database of one identity slot. */
+/** Returns the name of the database for one identity slot. */
 const databaseOf = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, 16)}/${slot}`
 
 export interface DiskReport {
   finalHeight: number
-  /** Of the newest snapshot: a start begins there, and blocks below may have been let go. */
+  /**
+   * The height of the newest snapshot. The node starts from there, and older blocks may have been
+   * pruned.
+   */
   from: number
   blocks: number
-  /** What does not fit together; empty when nothing is torn. */
+  /** Inconsistencies that indicate a torn write. Empty if the database is consistent. */
   torn: string[]
 }
 
-/** Looks at the database of one identity slot, as it is on the disk. */
+/** Checks the stored contents of an identity slot's database for consistency. */
 export async function inspectDisk(page: Page, networkId: string, slot: number): Promise<DiskReport> {
   await page.evaluate(SETTLED)
   return page.evaluate(
@@ -55,7 +61,10 @@ export async function inspectDisk(page: Page, networkId: string, slot: number): 
   )
 }
 
-/** All that a database keeps about its key, bytes as hex: what a thief of the disk reads. */
+/**
+ * Returns the stored identity record as JSON with bytes in hex. This is what an attacker with
+ * access to the disk could read.
+ */
 export async function keyOnDisk(page: Page, networkId: string, slot: number): Promise<string> {
   await page.evaluate(SETTLED)
   return page.evaluate(
@@ -71,7 +80,7 @@ export async function keyOnDisk(page: Page, networkId: string, slot: number): Pr
   )
 }
 
-/** Parts of states that the database of one identity slot holds. */
+/** Counts the state chunks in an identity slot's database. */
 export async function chunksOnDisk(page: Page, networkId: string, slot: number): Promise<number> {
   await page.evaluate(SETTLED)
   return page.evaluate(
@@ -85,7 +94,10 @@ export async function chunksOnDisk(page: Page, networkId: string, slot: number):
   )
 }
 
-/** Copies a database, for `restoreDisk` of this page. @returns height of the final block that the copy holds; the node may be further by now */
+/**
+ * Copies a database into the page's memory, for a later `restoreDatabase` on the same page.
+ * @returns the final height in the copy, which the node may already have passed
+ */
 export async function copyDisk(page: Page, networkId: string, slot: number): Promise<number> {
   await page.evaluate(SETTLED)
   return page.evaluate(
@@ -106,7 +118,10 @@ export async function copyDisk(page: Page, networkId: string, slot: number): Pro
   )
 }
 
-/** Puts the copy of this page back in place of what the database holds now; its owner must be gone. */
+/**
+ * Replaces a database's contents with this page's copy. The node that owns the database must be
+ * stopped.
+ */
 export async function restoreDisk(page: Page, networkId: string, slot: number): Promise<void> {
   await page.evaluate(SETTLED)
   await page.evaluate(
@@ -132,13 +147,16 @@ export async function restoreDisk(page: Page, networkId: string, slot: number): 
   )
 }
 
-/** Name of a database of this site that is not ours. */
+/** The name of an unrelated database on the same origin, used to fill the quota. */
 const HOARD = 'hoarder'
 
 /**
- * Somebody else of this site takes all there is, down to the last KiB. Chromium goes by the room that it found up to half a minute ago: what is over the quota by then would be
- * hundreds of megabytes, which it does not give back soon. So no more than the quota is taken, and then small bites are tried until one is refused.
- * @param quotaBytes of the context, which the caller has set
+ * Fills the origin's storage quota to the last KiB with unrelated data.
+ *
+ * Chromium caches the free space for up to 30 seconds. Writing at full speed until it refuses would
+ * overshoot by hundreds of megabytes, which it is slow to release. This function therefore writes
+ * only up to the quota, and then makes small writes until one fails.
+ * @param quotaBytes the quota that the caller has set for the context
  */
 export async function hoardDisk(page: Page, quotaBytes: number): Promise<void> {
   await page.evaluate(
@@ -167,12 +185,12 @@ export async function hoardDisk(page: Page, quotaBytes: number): Promise<void> {
   )
 }
 
-/** Gives back what `hoardDisk` took. */
+/** Deletes the data that `fillQuota` wrote. */
 export async function releaseDisk(page: Page): Promise<void> {
   await eraseDatabase(page, HOARD)
 }
 
-/** Erases the database of one identity slot; its owner must be gone. */
+/** Deletes an identity slot's database. The node that owns it must be stopped. */
 export async function wipeDisk(page: Page, networkId: string, slot: number): Promise<void> {
   await eraseDatabase(page, databaseOf(networkId, slot))
 }

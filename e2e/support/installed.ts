@@ -1,4 +1,7 @@
-/** The package as somebody has it who never saw the repository: installed into an empty folder, and run there by a user without rights. */
+/**
+ * Installs the package into an empty folder and runs it as an unprivileged user, as a user without
+ * the repository would.
+ */
 import { execFile, spawn } from 'node:child_process'
 import { chmod, chown, mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,16 +13,22 @@ import { patience, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** How the package is installed; the last one does what Containerfile does. */
+/** How the package is installed. `Containerfile` runs the npm steps of that file. */
 export type Source = 'npm pack' | 'git URL' | 'Containerfile'
 
-/** From the repository npm fetches what the build needs, and builds. */
+/**
+ * Long enough for an install from the repository, where npm fetches the build dependencies and
+ * builds.
+ */
 const INSTALL_MS = 300_000
 const START_MS = 30_000
-/** `nobody`, on every system that has root. */
+/** The user and group ID of `nobody`, on every system that has a root user. */
 const NOBODY = 65_534
 
-/** What npm has told the tests about themselves is not for the npm that they start. */
+/**
+ * The environment for child processes, without the variables that npm and the test runner set for
+ * this process.
+ */
 const environment = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(npm_|NODE_ENV$|NODE_OPTIONS$|VITEST|QUORUMBLE_|PORT$|HOST$)/i.test(name))
 )
@@ -35,14 +44,14 @@ async function npm(cwd: string, ...args: string[]): Promise<void> {
 }
 
 export interface Installed {
-  /** The folder that it was installed into. */
+  /** The folder that the package was installed into. */
   folder: string
-  /** Names of all packages that came. */
+  /** The names of all installed packages. */
   packages: string[]
-  /** Runs `quorumble` until it ends; or `node` with a file of the folder. */
+  /** Runs `quorumble` until it exits. `node` does the same for a script in the folder. */
   command(...args: string[]): Promise<Ended>
   node(...args: string[]): Promise<Ended>
-  /** Runs the server on a free port until `stop`, which tells the exit code. */
+  /** Runs the server on a free port until `stop` is called, which returns the exit code. */
   serve(...args: string[]): Promise<{ url: string; output(): string; stop(): Promise<number | null> }>
   remove(): Promise<void>
 }
@@ -52,7 +61,7 @@ interface Ended {
   output: string
 }
 
-/** @returns the file that the command runs */
+/** The installer for each source. Each returns the path of the `quorumble` program. */
 const INSTALL: Record<Source, (top: string, folder: string) => Promise<string>> = {
   'npm pack': async (top, folder) => {
     await npm(root, 'pack', '--pack-destination', top)
@@ -95,7 +104,7 @@ export async function install(source: Source): Promise<Installed> {
     const { end, output } = start(args)
     return { code: await end, output: output() }
   }
-  // A package lies in a folder `node_modules`, wherever that is.
+  // Count every package directly inside a `node_modules` folder, at any depth.
   const packages = (await readdir(folder, { recursive: true })).flatMap(
     path => /(?:^|[\\/])node_modules[\\/](@[^\\/]+[\\/][^\\/]+|[^@.\\/][^\\/]*)$/.exec(path)?.[1] ?? []
   )

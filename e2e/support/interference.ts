@@ -1,12 +1,15 @@
-/** What a browser or its system may do to a tab: hold its workers back, or end it. */
+/**
+ * Injects the faults that a browser or operating system can inflict on a tab: frozen workers,
+ * throttled workers and crashes.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 
 interface HeldWorkers {
-  /** Their script stands in its tracks, as under a debugger: no timer fires, no message is read. */
+  /** Pauses the workers in the debugger, so that no timer fires and no message is handled. */
   pause(): Promise<void>
   resume(): Promise<void>
-  /** Lets go of them; they run. */
+  /** Resumes the workers and detaches the debugger. */
   release(): Promise<void>
 }
 
@@ -34,7 +37,10 @@ async function holdWorkers(page: Page): Promise<HeldWorkers> {
   }
 }
 
-/** Stops every worker of this tab. @returns what lets them go on */
+/**
+ * Freezes every worker of the tab.
+ * @returns a function that resumes them
+ */
 export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
   const workers = await holdWorkers(page)
   await workers.pause()
@@ -42,9 +48,10 @@ export async function freezeWorkers(page: Page): Promise<() => Promise<void>> {
 }
 
 /**
- * Gives every worker of this tab a part of the time only, as a browser does to a tab that nobody looks at, or a phone that is hot.
- * @param runsMs of each second
- * @returns what gives them all of it again
+ * Lets the tab's workers run for only part of each second, as in a background tab or on an
+ * overheated phone.
+ * @param runsMs how long they run in each second
+ * @returns a function that ends the throttling
  */
 export async function throttleWorkers(page: Page, runsMs: number): Promise<() => Promise<void>> {
   const workers = await holdWorkers(page)
@@ -64,11 +71,14 @@ export async function throttleWorkers(page: Page, runsMs: number): Promise<() =>
   }
 }
 
-/** The renderer process of the tab dies at once, as under memory pressure: no `pagehide`, no last write. The page object is of no use afterwards. */
+/**
+ * Kills the tab's renderer process, as memory pressure would, with no `pagehide` event and no last
+ * write. The page cannot be used afterwards.
+ */
 export async function crashTab(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page)
   const crashed = new Promise<void>(resolve => page.once('crash', () => resolve()))
-  // The answer to this command never comes: its sender is dead.
+  // This command never gets a reply, because it kills the process that would send one.
   session.send('Page.crash').catch(() => undefined)
   await crashed
   await page.close()

@@ -1,7 +1,10 @@
 /**
- * Ends what can end, again and again, and looks what is left: tabs by a crash of their renderer, the whole browser and the server by SIGKILL in the middle of writing,
- * a database by erasing it, all databases by a full disk; and lets two tabs sign with one key. Nothing may be torn, no final block lost, nothing signed twice, and everybody
- * must come back to the tip as who they were (who lost its database comes back as somebody else).
+ * Repeatedly injects faults into a running room and checks what survives. It crashes renderers,
+ * kills the browser and the server with SIGKILL during writes, erases databases, fills the storage
+ * quota, and runs two tabs with the same key.
+ *
+ * No write may be torn, no final block lost and no vote signed twice. Every node must catch up
+ * again with its old identity, unless its database was erased.
  */
 import type { BrowserContext, Page } from 'playwright-core'
 import { hoardDisk, inspectDisk, releaseDisk, wipeDisk } from './disk'
@@ -12,41 +15,54 @@ import { ProfileBrowser } from './profile'
 import { startServer, type RunningServer } from './server'
 import { waitFor } from './wait'
 
-/** Tabs that vote; with the server four, the smallest room in which all do. */
+/** With the server this makes four validators, the smallest room in which all members vote. */
 const TABS = 3
-/** Fast blocks: a kill falls into a write more often. */
+/** A short interval makes a kill more likely to interrupt a write. */
 const BLOCK_INTERVAL_MS = 500
 const PATIENCE_MS = 180_000
-/** Longest pause before a kill: several blocks, so that it falls anywhere between two of them. */
+/**
+ * The longest random delay before a kill. It spans several blocks, so that a kill can land at any
+ * point in a round.
+ */
 const MAX_PAUSE_MS = 1500
 const QUOTA_BYTES = 20 * 1024 * 1024
-/** Heights between two looks at two tabs of one key: their logs remember more. */
+/**
+ * How many blocks pass between checks of the two tabs that share a key. Their logs hold more than
+ * this, so no entry is missed.
+ */
 const LOOK_EVERY = 10
 
 export interface KillFigures {
   kills: number
-  /** Databases in which something did not fit together. */
+  /** The number of databases found to be inconsistent. */
   torn: number
-  /** Final blocks that were there before and are another one, or none, after. */
+  /** The number of final blocks that changed or disappeared after a kill. */
   lost: number
-  /** Contradicting signatures that anybody has seen. */
+  /** The number of conflicting signatures that any node has seen. */
   doubleVotes: number
-  /** Databases that the browser threw away: their agents are new ones. */
+  /** The number of databases that the browser discarded, whose tabs became new agents. */
   thrownAway: number
-  /** Kills after which all were back at the tip. */
+  /** The number of kills after which all nodes caught up again. */
   back: number
-  /** Until all are together above everything that was final before: from the crash of a tab, the start of a server, the opening of the first tab of a new browser, room on the disk. */
+  /**
+   * The longest time until all nodes were past the previous final height. It is measured from a
+   * tab's crash, the server's restart, the opening of a new browser's first tab, or the freeing of
+   * storage.
+   */
   slowestReturnMs: number
 }
 
-/** What two tabs that sign with one key have done. */
+/** The results of running two tabs with the same key. */
 export interface TwinFigures {
-  /** Blocks that became final meanwhile. */
+  /** The number of blocks finalised during the run. */
   heights: number
   doubleVotes: number
-  /** Heights at which one of them was seen to hold back because the other had promised something: that both are at work. */
+  /**
+   * For each tab, the number of heights at which it abstained because the other had already signed.
+   * This shows that both were trying to vote.
+   */
   heldBack: [number, number]
-  /** Final blocks that differ among the tabs and the server at the end. */
+  /** The number of final blocks that differ between the tabs and the server at the end. */
   forks: number
 }
 
@@ -57,18 +73,18 @@ export class KillRange {
   #agents: string[] = []
   #pages: Page[] = []
   #networkId = ''
-  /** The newest snapshot that any tab began with. */
+  /** The height of the newest snapshot that any tab has stored to start from. */
   #from = 0
 
   private constructor(
     private server: RunningServer,
     private readonly profile: ProfileBrowser,
     private context: BrowserContext,
-    /** Draws of when and whom; the same for the same seed. */
+    /** A seeded random source that chooses when to kill and which tab. */
     private readonly random: () => number
   ) {}
 
-  /** A room of a server and three tabs of one browser in which all vote. */
+  /** Starts a server and three tabs of one browser, and waits until all four are validators. */
   static async open(seed: number): Promise<KillRange> {
     const server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
     const profile = await ProfileBrowser.create()
@@ -123,7 +139,10 @@ export class KillRange {
     })
   }
 
-  /** The browser is killed, and before it comes back one of its databases is gone, as after "delete site data". Its tab is a newcomer then, whom the room must take in. */
+  /**
+   * Kills the browser and erases one database before restarting it, as "delete site data" would.
+   * The affected tab becomes a new agent, which the room must admit.
+   */
   async wipeDatabases(kills: number): Promise<KillFigures> {
     return this.#repeat(kills, async () => {
       await this.profile.kill()
@@ -143,7 +162,10 @@ export class KillRange {
     })
   }
 
-  /** All that the origin may store, 20 MiB, is taken by somebody else until a node says that its disk refuses writes; then there is room again. */
+  /**
+   * Fills the origin's 20 MiB quota with unrelated data until a node reports failing writes, and
+   * then frees it.
+   */
   async fillDisks(times: number): Promise<KillFigures> {
     return this.#repeat(times, async () => {
       const page = this.#pages[0]!
@@ -165,7 +187,10 @@ export class KillRange {
     })
   }
 
-  /** A further tab takes the first one's key, with a database of its own and no lock between the two, and both work on for so many final blocks. */
+  /**
+   * Opens another tab with the first tab's key, a separate database and no lock between them, and
+   * runs both for `heights` final blocks.
+   */
   async twinKeys(heights: number): Promise<TwinFigures> {
     const first = this.#pages[0]!
     const twin = await this.#openTab()
@@ -205,7 +230,11 @@ export class KillRange {
     return { heights: last - from, doubleVotes, heldBack: [heldBack[0].size, heldBack[1].size], forks }
   }
 
-  /** @param kill does the harm; @returns when it was over and the way back began, ms since 1970 */
+  /**
+   * Injects a fault `kills` times and checks the room after each.
+   * @param kill injects the fault and returns the time at which recovery began, in Unix
+   *   milliseconds
+   */
   async #repeat(kills: number, kill: () => Promise<number>): Promise<KillFigures> {
     const figures = { ...NONE }
     for (let i = 0; i < kills; i++) {
@@ -229,7 +258,10 @@ export class KillRange {
     return figures
   }
 
-  /** @returns when the first was opened, ms since 1970 */
+  /**
+   * Opens all tabs.
+   * @returns the time at which the first was opened, in Unix milliseconds
+   */
   async #openTabs(): Promise<number> {
     const since = Date.now()
     this.#pages = await Promise.all(Array.from({ length: TABS }, () => this.#openTab()))
@@ -240,13 +272,15 @@ export class KillRange {
     return joinTab(this.context, this.server.url, 'unseen')
   }
 
-  /** What is final now must be so for ever. */
+  /** Records each node's latest final block, which must never change afterwards. */
   async #note(): Promise<void> {
     for (const each of await Promise.all([...this.#pages.map(page => status(page)), serverStatus(this.server.url)]))
       this.#finals.set(each.finalHeight, each.finalHash)
   }
 
-  /** All together at one block above everything that was final before. */
+  /**
+   * Waits until all nodes are past every recorded final block and within two blocks of each other.
+   */
   async #backAtTheTip(): Promise<void> {
     const before = Math.max(0, ...this.#finals.keys())
     await waitFor(
@@ -266,7 +300,8 @@ export class KillRange {
     for (const [height, hash] of newest) {
       for (const page of this.#pages) {
         const found = await page.evaluate(async at => window.quorumble!.block(at), height)
-        // Below a snapshot blocks may have been let go; another block there is a loss all the same.
+        // Blocks below a snapshot may have been pruned, but a different block at such a height
+        // still counts as a loss.
         const gone = found.ok ? found.value.hash !== hash : height >= this.#from
         if (gone) console.log(`final block ${height} is ${found.ok ? 'another one' : 'missing'}, the newest snapshot is of ${this.#from}`)
         if (gone) lost++
@@ -282,7 +317,10 @@ export class KillRange {
     return fresh.length
   }
 
-  /** Everybody tells what they have seen; the server also what it had counted before it was restarted. */
+  /**
+   * Counts the evidence of equivocation in the tabs' logs and in the server's metrics, which
+   * include what the server counted before a restart.
+   */
   async #evidence(): Promise<number> {
     const metrics = await (await fetch(`${this.server.url}/metrics`)).text()
     let seen = Number(/quorumble_events\{event="evidence"\} (\d+)/.exec(metrics)?.[1] ?? 0)
@@ -294,7 +332,7 @@ export class KillRange {
   }
 }
 
-/** mulberry32: small, and the same everywhere. */
+/** Returns a mulberry32 generator, which is small and gives the same sequence on every platform. */
 function drawsFrom(seed: number): () => number {
   let state = seed >>> 0
   return () => {

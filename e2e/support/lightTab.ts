@@ -1,4 +1,7 @@
-/** How long a tab needs, and how much it reads, until it knows the final head of a room as a light node; measured from the page's own navigation on. */
+/**
+ * Measures how long a light node takes to verify a room's final head, and how much it downloads.
+ * All times start at the page's navigation.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -11,23 +14,26 @@ import { waitFor } from './wait'
 import type { WireMeter } from './wireMeter'
 
 export interface LightFigures {
-  /** Milliseconds from the navigation until the page could be told to join; the press itself is a person's. */
+  /** The time until the page was ready to join. A real user's reaction time is not included. */
   pageMs: number
-  /** … until the page had a verified head of at least the wanted height. */
+  /** The time until the page had verified a head at or above the target height. */
   headMs: number
-  /** … until a peer had shown that there is none newer. */
+  /** The time until a peer had shown that no newer head exists. */
   newestMs: number
-  /** Answers of peers, as the node counts them. */
+  /** The size of the peers' replies, as counted by the node. */
   answerBytes: number
-  /** All that came over WebSockets. */
+  /** All bytes received over WebSockets. */
   wireBytes: number
-  /** Verdicts on signatures: by the node's thread, and by its second one. */
+  /**
+   * The number of signatures verified on the node's thread (`here`) and on its helper thread
+   * (`elsewhere`).
+   */
   here: number
   elsewhere: number
   hash: string
 }
 
-/** What the page notes, in its own time. */
+/** The measurements that the page records with its own clock. */
 interface Notes {
   pageMs?: number
   headMs?: number
@@ -41,8 +47,9 @@ const PATIENCE_MS = 60_000
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: 'reduce' } as const
 
 /**
- * Runs in the page before its own scripts: presses the button as soon as there is one, and notes what the node says. As text, because what runs in the page must not be touched by what
- * runs these files.
+ * Returns a script that runs before the page's own scripts. It joins as soon as the console API
+ * exists and records the node's progress. The code is a string so that the test runner does not
+ * transform it.
  */
 const noting = (height: number): string => `{
   const notes = (window.lightNotes = {})
@@ -66,17 +73,20 @@ const noting = (height: number): string => `{
   press()
 }`
 
-/** A phone with nothing stored. */
+/** An emulated phone that starts with empty storage. */
 export class LightTab {
   private constructor(
     readonly page: Page,
     private readonly meter: WireMeter,
     private readonly height: number,
-    /** Ends it and removes what it has stored. */
+    /** Closes the tab and deletes its stored data. */
     readonly close: () => Promise<void>
   ) {}
 
-  /** In a browser of its own with a profile on the disk, as a phone has it. @param height of the head that counts */
+  /**
+   * Opens the tab in its own browser with an on-disk profile, like a real phone.
+   * @param height the height of the head to wait for
+   */
   static async open(meter: WireMeter, height: number): Promise<LightTab> {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-phone-'))
     const context = await chromium.launchPersistentContext(folder, { ...(await launchOptions([])), ...PHONE })
@@ -86,7 +96,7 @@ export class LightTab {
     })
   }
 
-  /** In the shared browser: the same for everything but time. */
+  /** Opens the tab in the shared browser, which affects only the timings. */
   static async openShared(meter: WireMeter, height: number): Promise<LightTab> {
     const context = await (await sharedBrowser()).newContext(PHONE)
     return LightTab.#in(context, await context.newPage(), meter, height, () => context.close())
@@ -98,7 +108,7 @@ export class LightTab {
     return new LightTab(page, meter, height, close)
   }
 
-  /** First time, or again after `leave`: the same profile. */
+  /** Loads the page and measures the sync. A visit after `leave` reuses the same profile. */
   async visit(): Promise<LightFigures> {
     this.meter.reset()
     await this.page.goto(this.meter.url)
@@ -120,7 +130,10 @@ export class LightTab {
     return { pageMs: pageMs!, headMs: headMs!, newestMs: newestMs!, answerBytes: answerBytes!, wireBytes: this.meter.bytes(), here, elsewhere, hash: hash! }
   }
 
-  /** To an empty page, once the way to the head is on the disk: nobody comes back within the same moment. */
+  /**
+   * Waits until the verified headers are stored, and then navigates to a blank page. A real user
+   * would not return before the write has finished.
+   */
   async leave(): Promise<void> {
     await this.page.evaluate(SETTLED)
     await waitFor(

@@ -1,4 +1,7 @@
-/** A chain of real blocks on a server's disk (scripts/makeChain.ts); made once, and kept in `.cache/`. */
+/**
+ * Creates a server data folder with a chain of real blocks (see scripts/makeChain.ts). The chain is
+ * generated once and cached in `.cache/`.
+ */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { programFile } from '../../scripts/lib/programs.mjs'

@@ -1,9 +1,12 @@
 // @ts-check
-/** Which specifications begin first: a long one that begins last leaves a processor idle. */
+/** Starts the slowest spec files first, because a slow file that starts last leaves a core idle. */
 import { basename } from 'node:path'
 import { BaseSequencer } from 'vitest/node'
 
-/** Short files that take long. Of all others the longer file takes longer, which is what Vitest goes by. */
+/**
+ * Small files that are slow to run. Vitest orders the others by file size, which predicts their
+ * duration well.
+ */
 const LONGEST = ['mainJob.spec.ts', 'room.spec.ts', 'installed.spec.ts', 'leaving.spec.ts']
 
 export class LongestFirst extends BaseSequencer {

@@ -1,21 +1,27 @@
-/** A tab that is a node, asked through the public console API. */
+/** Helpers that query and control a tab's node through the public console API. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { consoleOf, openPage } from './page'
 import type { Gaze } from './page'
 import { patience, waitFor, withinMs } from './wait'
 
-/** From the button to an identity: packages of two processors' worth are read, and four tabs do it at once. */
+/**
+ * The timeout from joining to having an identity. Four tabs may be loading the node's code on two
+ * cores at the same time.
+ */
 const JOIN_MS = 60_000
-/** For a tab that hangs to say what it shows. */
+/** The timeout for reading the text of a tab that may be hung. */
 const DUMP_MS = 5_000
 
-/** The part of `quorumble.status()` and `GET /api/status` that specifications rely on: the product's promise, written down a second time on purpose. */
+/**
+ * The part of `quorumble.status()` and `GET /api/status` that the specs rely on. It is declared
+ * again here on purpose, as an independent statement of the public contract.
+ */
 export interface NodeStatus {
   networkId: string
   agentId: string
   peerId: string
   name: string
-  /** The rules of the next block. */
+  /** The family that applies to the next block. */
   family: string
   mode: string
   height: number
@@ -32,7 +38,7 @@ export interface NodeStatus {
   mempool: number
 }
 
-/** The part of `quorumble.mining()` that specifications rely on. */
+/** The part of `quorumble.mining()` that the specs rely on. */
 export interface MiningStatus {
   next_height: number
   current_winner: string | null
@@ -43,9 +49,9 @@ export interface MiningStatus {
   recent_claims: [number, { slot_idx: number; status: string }][]
 }
 
-/** The part of `window.quorumble` that specifications call. */
+/** The part of `window.quorumble` that the specs call. */
 interface ConsoleApi {
-  /** Null while the tab is not a node. */
+  /** Resolves to null while the tab is not a node. */
   status(): Promise<NodeStatus | null>
   log(): Promise<unknown[]>
   cut(peerIds: string[]): Promise<void>
@@ -108,7 +114,7 @@ declare global {
   }
 }
 
-/** The node's status, as `quorumble.status()` tells it. Rejects while the page has no node. */
+/** Returns the result of `quorumble.status()`. Rejects while the tab is not a node. */
 export async function status(page: Page): Promise<NodeStatus> {
   return page.evaluate(async () => {
     if (!window.quorumble) throw new Error('window.quorumble is not there')
@@ -118,12 +124,14 @@ export async function status(page: Page): Promise<NodeStatus> {
   })
 }
 
-/** Polls `quorumble.status()` until the predicate holds; the message of the failure carries the last status. */
+/**
+ * Polls `quorumble.status()` until the predicate holds. The timeout error includes the last status.
+ */
 export async function waitForStatus(page: Page, what: string, predicate: (status: NodeStatus) => boolean, timeoutMs: number): Promise<NodeStatus> {
   return waitFor(what, () => status(page), predicate, timeoutMs)
 }
 
-/** Waits until all tabs and, when given, the server agree on a final block at or above `height`: same hash, same state root. */
+/** Waits until all given nodes report the same final block and state root, at or above `height`. */
 export async function waitForAgreement(read: readonly (() => Promise<NodeStatus>)[], height: number, timeoutMs: number): Promise<NodeStatus[]> {
   return waitFor(
     `${read.length} nodes with one final block at or above ${height}`,
@@ -133,7 +141,10 @@ export async function waitForAgreement(read: readonly (() => Promise<NodeStatus>
   )
 }
 
-/** The tab becomes a node, as by its button. @returns the first status with an identity */
+/**
+ * Makes the tab a node, as the "Take part" button does.
+ * @returns the first status that has an identity
+ */
 export async function join(page: Page): Promise<NodeStatus> {
   const limit = patience(JOIN_MS)
   await withinMs(
@@ -151,24 +162,24 @@ export async function join(page: Page): Promise<NodeStatus> {
   return waitForStatus(page, 'a node with an identity', each => each.agentId !== '', JOIN_MS)
 }
 
-/** A new tab that is a node. */
+/** Opens a new tab and makes it a node. */
 export async function joinTab(context: BrowserContext, url: string, gaze?: Gaze): Promise<Page> {
   const page = await openPage(context, url, gaze)
   await join(page)
   return page
 }
 
-/** Of the block that this tab has at a height, or null. */
+/** Returns the hash of the tab's block at `height`, or null if it has none. */
 export const hashAt = (page: Page, height: number): Promise<string | null> =>
   page.evaluate(async at => {
     const found = await window.quorumble!.block(at)
     return found.ok ? found.value.hash : null
   }, height)
 
-/** What the node has written down, as one text. */
+/** Returns the node's log as one JSON string. */
 export const logOf = async (page: Page): Promise<string> => JSON.stringify(await page.evaluate(() => window.quorumble!.log()))
 
-/** `GET /api/status` of the server. */
+/** Returns the server's response to `GET /api/status`. */
 export async function serverStatus(serverUrl: string): Promise<NodeStatus> {
   const response = await fetch(`${serverUrl}/api/status`)
   if (!response.ok) throw new Error(`/api/status answers ${response.status}`)

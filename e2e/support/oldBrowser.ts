@@ -1,6 +1,12 @@
-/** Makes of today's Chromium a browser of early 2023, the oldest in which everything works: Chrome 111, Safari 16.4. Firefox follows with 121. */
+/**
+ * Makes current Chromium behave like the oldest fully supported browsers: Chrome 111 and Safari
+ * 16.4 from early 2023. Firefox is supported from version 121.
+ */
 
-/** Takes away what came later. As text, because it runs in pages and workers before anything of theirs. */
+/**
+ * A script that deletes the APIs added since then. It is a string because it runs in pages and
+ * workers before their own code.
+ */
 export const FORGET = `{
   const iterator = Object.getPrototypeOf(Object.getPrototypeOf([][Symbol.iterator]()))
   const newer = [

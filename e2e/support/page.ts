@@ -1,18 +1,21 @@
-/** A tab as a browser shows it: opened, looked at or not, and what it prints. */
+/**
+ * Helpers that open tabs, switch them between visible and hidden, and record their console output.
+ */
 import type { BrowserContext, Page } from 'playwright-core'
 import { patience } from './wait'
 
-/** Console lines kept per page, newest last. */
+/** The maximum number of console lines retained per page. */
 const CONSOLE_LINES = 500
-/** For a button to be there, a sentence to appear: several blocks. */
+/** The default timeout for an element to appear, which covers several blocks. */
 const APPEAR_MS = 60_000
 
-/** Whether somebody looks at a tab. */
+/** Whether a tab is in the foreground (`seen`) or in the background (`unseen`). */
 export type Gaze = 'seen' | 'unseen'
 
 /**
- * Runs in an unseen tab before its own scripts, and does what a browser does with a tab behind others: it says that it is hidden, has no frames, and draws nothing.
- * As text, because what runs in the page must not be touched by what runs these files.
+ * Runs in an `unseen` tab before its own scripts and emulates a background tab: the document
+ * reports that it is hidden, gets no animation frames and renders nothing. The code is a string so
+ * that the test runner does not transform it.
  */
 const HIDING = `{
   const frames = new Map()
@@ -38,14 +41,16 @@ const HIDING = `{
 
 declare global {
   interface Window {
-    /** Of a tab that was opened unseen. */
+    /** Shows or hides the tab. Defined only in tabs opened as `unseen`. */
     setSeen?: (seen: boolean) => void
   }
 }
 
 /**
- * Opens an address in a new tab and records its console from the first line on. It need not be a node yet.
- * @param gaze `unseen`: nobody looks at it, as at most tabs of a class; its node works as ever for a part of the processor time (`look`)
+ * Opens a URL in a new tab and records its console from the start. This does not make the tab a
+ * node.
+ * @param visibility `unseen` opens a background tab, like most tabs in a class. Its node works as
+ *   usual, but the tab uses much less CPU. See `showTab`.
  */
 export async function openPage(context: BrowserContext, url: string, gaze: Gaze = 'seen'): Promise<Page> {
   const page = await context.newPage()
@@ -56,17 +61,21 @@ export async function openPage(context: BrowserContext, url: string, gaze: Gaze 
   return page
 }
 
-/** Somebody looks at a tab that was opened unseen, until `lookAway` or until it is loaded again. */
+/**
+ * Makes a tab that was opened as `unseen` visible, until `hideTab` is called or the tab reloads.
+ */
 export const look = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(true))
 
 export const lookAway = (page: Page): Promise<void> => page.evaluate(() => window.setSeen!(false))
 
 const consoleLines = new WeakMap<Page, string[]>()
 
-/** What the page printed and which errors it did not catch, newest last, at most CONSOLE_LINES. */
+/**
+ * Returns the page's console output and uncaught errors, oldest first, up to `CONSOLE_LINES` lines.
+ */
 export const consoleOf = (page: Page): readonly string[] => consoleLines.get(page) ?? []
 
-/** From now on `consoleOf` knows what this page says. */
+/** Starts recording the page's console output for `consoleOf`. */
 export function recordConsole(page: Page): void {
   const lines: string[] = []
   const add = (line: string) => {
@@ -79,10 +88,10 @@ export function recordConsole(page: Page): void {
   page.on('crash', () => add('the tab crashed'))
 }
 
-/** Goes to a screen by its address within the page, as its own links do: no reload. */
+/** Navigates to a screen by changing the URL hash, without a reload, as the app's own links do. */
 export const showScreen = (page: Page, hash: string): Promise<void> => page.evaluate(to => void (location.hash = to), hash)
 
-/** Notes each request that leaves this origin. */
+/** Appends the URL of every HTTP request to another origin to `foreignRequests`. */
 export function watchRequests(context: BrowserContext, origin: string, foreign: string[]): void {
   context.on('request', request => {
     const url = new URL(request.url())

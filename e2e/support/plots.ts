@@ -1,4 +1,4 @@
-/** Plots of a tab, by its console. */
+/** Helpers that create and inspect a tab's plots through the console API. */
 import type { Page } from 'playwright-core'
 import { waitFor } from './wait'
 
@@ -18,7 +18,7 @@ interface Wish {
 }
 
 export const MIB = 1024 * 1024
-/** For some MiB on a slow machine. */
+/** Long enough to create a plot of a few MiB on a slow machine. */
 const MAKING_MS = 60_000
 
 interface Space {
@@ -35,13 +35,18 @@ async function space(page: Page, wish: Wish | { kind: 'card' } | null): Promise<
   return found.value!
 }
 
-/** @param wish left out: only a look */
+/** Returns the tab's plots, after running `command` if one is given. */
 export const plots = async (page: Page, wish: Wish | null = null): Promise<Plot[]> => (await space(page, wish)).plots
 
-/** How many times as fast as the processor the graphics card looks through plots; 0: it finds something else. */
+/**
+ * Returns how many times faster the GPU searches plots than the CPU, or 0 if their results differ.
+ */
 export const cardTimes = async (page: Page): Promise<number | null> => (await space(page, { kind: 'card' })).cardTimes
 
-/** @returns all of them */
+/**
+ * Waits until the tab has at least one plot and all of its plots satisfy `predicate`.
+ * @returns the plots
+ */
 export const plotsWhen = (page: Page, what: string, is: (plot: Plot) => boolean, patienceMs = MAKING_MS): Promise<Plot[]> =>
   waitFor(
     `plots ${what}`,

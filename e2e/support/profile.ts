@@ -1,4 +1,7 @@
-/** A Chromium with a profile on the disk, that can be killed as a power cut would and started again on what is left. */
+/**
+ * Runs Chromium with an on-disk profile, so that a test can kill it abruptly and restart it with
+ * whatever data was written.
+ */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -7,7 +10,7 @@ import { chromium, type Browser, type BrowserContext } from 'playwright-core'
 import { FLAGS, ordinaryChromium, sandboxFlags } from './chromium'
 import { waitFor } from './wait'
 
-/** A browser on a busy two-core machine; more means that it does not start at all. */
+/** Enough for a busy two-core machine. A browser that takes longer is not going to start. */
 const LAUNCH_TIMEOUT_MS = 60_000
 
 export class ProfileBrowser {
@@ -21,15 +24,17 @@ export class ProfileBrowser {
   }
 
   /**
-   * @param asItIs pages are told nothing: else each is told that somebody looks at it
-   * @returns the profile's own context: what it stores is on the disk
+   * Starts the browser.
+   * @param noEmulation if true, pages report their real visibility. By default Playwright makes
+   *   every page appear focused and visible.
+   * @returns the profile's default context, whose data is stored on disk
    */
   async start(asItIs = false): Promise<BrowserContext> {
     const { executablePath, env } = await ordinaryChromium()
     const portFile = join(this.directory, 'DevToolsActivePort')
     await rm(portFile, { force: true })
     const args = [...FLAGS, ...sandboxFlags(), '--headless=new', `--user-data-dir=${this.directory}`, '--remote-debugging-port=0', 'about:blank']
-    // A group of its own, so that SIGKILL reaches its children.
+    // Use a separate process group, so that SIGKILL also reaches the child processes.
     this.#child = spawn(executablePath, args, { detached: true, stdio: 'ignore', env })
     const port = await waitFor(
       'a debugging port',
@@ -41,7 +46,7 @@ export class ProfileBrowser {
     return this.#browser.contexts()[0]!
   }
 
-  /** All of its processes end at once. */
+  /** Kills all of the browser's processes with SIGKILL. */
   async kill(): Promise<void> {
     const child = this.#child
     this.#child = null
@@ -50,7 +55,7 @@ export class ProfileBrowser {
     try {
       process.kill(-child.pid, 'SIGKILL')
     } catch {
-      // It has ended by itself.
+      // The browser has already exited.
     }
     if (child.exitCode === null && child.signalCode === null) await gone
     await this.#browser?.close().catch(() => undefined)

@@ -1,4 +1,4 @@
-/** What is kept of a specification that fails, and how to run it again. */
+/** Saves diagnostics when a spec fails, and reports the command that reruns it. */
 import { cp, mkdir, writeFile } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,10 +11,10 @@ import { withinMs } from './wait'
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const results = join(root, 'test-results')
 
-/** What a page that may be frozen or dead gets to say about itself. */
+/** How long a page, which may be frozen or dead, gets to return its diagnostics. */
 const DUMP_TIMEOUT_MS = 5_000
 
-/** Everything that helps to understand why a specification failed, as one text. */
+/** Returns the page's URL, node status, log and console output as one text. */
 async function describePage(page: Page): Promise<string> {
   const ask = async (what: string, read: () => Promise<unknown>) => {
     const value = await withinMs(DUMP_TIMEOUT_MS, read()).catch(String)
@@ -30,9 +30,9 @@ async function describePage(page: Page): Promise<string> {
 }
 
 /**
- * Runs the body of a specification. When it fails, writes the state of every page, a picture of it, and the output of the server to
- * `test-results/<name>/`, and throws the same error with that path added.
- * @param files that are kept, too, such as the recorded life of a server
+ * Runs the body of a spec. If it fails, writes each page's state and screenshot and the server's
+ * output to `test-results/<name>/`, and rethrows the error with that path appended.
+ * @param files returns additional files to save, such as a server's recording
  */
 export async function withReport<T>(
   name: string,
@@ -55,15 +55,19 @@ export async function withReport<T>(
   }
 }
 
-/** The command that runs this group of specs, which may share a room and build on each other. */
+/**
+ * Returns the command that reruns this group of specs, which may share a room and depend on each
+ * other.
+ */
 function replay(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
-  // The name is a pattern: it ends before the first character that means something in one, or in a shell.
+  // The name is used as a regular expression in a shell command, so cut it at the first character
+  // that is special in either.
   const [group = ''] = /^[\w ,’:-]*/.exec(currentTestName) ?? []
   return `npm run test:e2e -- ${relative(root, testPath)}${group.trim() === '' ? '' : ` -t "${group.trim()}"`}`
 }
 
-/** `withReport` for the steps of one specification. */
+/** Binds `withReport` to the pages and server that a group of specs shares. */
 export const reporter =
   (pages: () => readonly Page[], serverOutput: () => string, files?: () => readonly string[]) =>
   <T>(name: string, body: () => Promise<T>): Promise<T> =>
@@ -71,7 +75,8 @@ export const reporter =
 
 async function reportPage(page: Page, base: string): Promise<void> {
   await writeFile(`${base}.txt`, await describePage(page))
-  // A dead tab has no picture; its console says so.
+  // Make a hidden tab visible for the screenshot. Errors are ignored, because a crashed tab has no
+  // screenshot and its console log records the crash.
   await withinMs(
     DUMP_TIMEOUT_MS,
     page.evaluate(() => window.setSeen?.(true))

@@ -1,4 +1,4 @@
-/** The real server on a free port, with a data folder of its own. */
+/** Runs the real server for a spec, on a free port and with its own data folder. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer, type AddressInfo } from 'node:net'
@@ -10,51 +10,71 @@ import { intervalHere, waitFor } from './wait'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** A start may include the build of the page. */
+/** Starting may include building the page. */
 const START_TIMEOUT_MS = 120_000
-/** One answer of /healthz; a server that is slower than this is not up yet. */
+/** The timeout for one /healthz request. A server that is slower than this is not ready yet. */
 const HEALTH_TIMEOUT_MS = 2_000
-/** From SIGTERM to the end: open sockets are closed, the store is flushed. */
+/** How long the server gets after SIGTERM to close its sockets, flush its store and exit. */
 const STOP_TIMEOUT_MS = 10_000
-/** Output kept for the report of a failure, in characters from the end. */
+/** How much of the server's latest output is retained for failure reports. */
 const OUTPUT_KEPT = 200_000
 
 export interface ServerOptions {
-  /** Takes up a former server's port; default: a free one. */
+  /** The port of an earlier server to reuse. Defaults to a free port. */
   port?: number
-  /** Takes up a former server's data; default: a new folder that `stop` removes. */
+  /**
+   * The data folder of an earlier server to reuse. Defaults to a new folder, which `stop` removes.
+   */
   dataDir?: string
-  /** Of a new network: milliseconds between two blocks on a quiet machine; default: a playground's own. */
+  /**
+   * The block interval of a new network on an idle machine. Defaults to the product's own default.
+   */
   intervalMs?: number
   env?: Record<string, string>
   /** Command-line flags, for options that have no environment variable. */
   args?: string[]
   /**
-   * `npm start`: the whole way of a user. `server`, the default, is the same without the looking for what to install and to build; the rules of a room of
-   * `changingServer` can change; `faultyServer` fails those who fetch a state.
+   * The program to run.
+   * - `npm start` follows the same path as a user.
+   * - `server`, the default, is the same without the install and build checks.
+   * - `changingServer` can change the room's rules while it runs.
+   * - `faultyServer` misbehaves towards peers that sync the state.
    */
   by?: 'npm start' | 'server' | 'changingServer' | 'faultyServer'
 }
 
 export interface RunningServer {
-  /** `http://127.0.0.1:<port>`, no slash at the end. */
+  /** `http://127.0.0.1:<port>`, without a trailing slash. */
   readonly url: string
   readonly port: number
   readonly dataDir: string
   readonly pid: number
-  /** Between two blocks, if it was asked for: longer than that on a slow machine. */
+  /**
+   * The actual block interval, or null if none was requested. On a slow machine it is longer than
+   * requested.
+   */
   readonly intervalMs: number | null
-  /** What it printed so far, both streams, newest part. */
+  /** Returns the latest output from stdout and stderr. */
   output(): string
-  /** The running room changes to these rules, such as `midnight:vrf`. Of a `changingServer`. */
+  /**
+   * Switches the running room to the given rules, such as `midnight:vrf`. Works only with
+   * `changingServer`.
+   */
   changeRules(rules: string): void
-  /** Ends it at once (the relay dies) or as asked; its data stay. Resolves when the process is gone. */
+  /**
+   * Sends a signal (SIGKILL by default), which also takes down the relay, and keeps the data
+   * folder. Resolves when the process has exited.
+   */
   kill(signal?: NodeJS.Signals): Promise<void>
-  /** An orderly end; removes the data folder if this server made it. */
+  /** Shuts the server down gracefully, and removes the data folder if `startServer` created it. */
   stop(): Promise<void>
 }
 
-/** Listens for a moment, to learn that the port (0: any) is free; rejects when somebody else would answer in the new server's place. */
+/**
+ * Listens briefly to check that a port is free, and returns it. Pass 0 for any free port. Rejects
+ * if another process is using the port, because that process would respond in place of the new
+ * server.
+ */
 export async function probePort(wanted: number): Promise<number> {
   const probe = createServer()
   await new Promise<void>((resolve, reject) => {
@@ -66,7 +86,10 @@ export async function probePort(wanted: number): Promise<number> {
   return port
 }
 
-/** Resolves when /healthz answers 200. Rejects with the server's own words when it ends before, or takes too long. */
+/**
+ * Starts a server and resolves when /healthz returns 200. Rejects with the server's output if it
+ * exits first or takes too long.
+ */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
   const port = await probePort(options.port ?? 0)
   const dataDir = options.dataDir ?? (await mkdtemp(join(tmpdir(), 'quorumble-e2e-')))
@@ -82,9 +105,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       QUORUMBLE_BLOCK_INTERVAL: intervalMs === null ? '' : String(intervalMs),
       ...options.env
     },
-    // By the channel it learns that this process was killed.
+    // The IPC channel closes if this process is killed, which lets the server notice.
     stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    // A group of its own, so that SIGKILL reaches what it started.
+    // Use a separate process group, so that SIGKILL also reaches the child processes.
     detached: true
   })
   const output = collectOutput(child)
@@ -92,7 +115,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const kill = async (signal: NodeJS.Signals = 'SIGKILL') => {
     signalGroup(child, signal)
     await exit
-    // The starting process is gone; the server that it started is when nobody listens any more.
+    // The launcher has exited, but the server that it spawned is gone only once the port is free.
     await waitFor(
       `port ${port} free again`,
       () => probePort(port),
@@ -139,7 +162,7 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   try {
     process.kill(-child.pid, signal)
   } catch {
-    // The group is gone already.
+    // The process group has already exited.
   }
 }
 

@@ -1,4 +1,4 @@
-/** Before the first specification: one build of the page and of the programs, for all of them. */
+/** Builds the page and the test programs once, before any spec runs. */
 import { ensureBuilt } from '../../scripts/lib/programs.mjs'
 
 export default ensureBuilt

@@ -1,4 +1,4 @@
-/** Serves dist/ as any static host does: files, and nothing that knows of nodes. */
+/** Serves dist/ like a plain static host, with no node and no API. */
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -8,9 +8,12 @@ import { fileURLToPath } from 'node:url'
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 
 const PAGE = 'index.html'
-/** What a module imports first runs first. */
+/**
+ * The name under which the worker prelude is served. Each worker imports it first, so it runs
+ * first.
+ */
 const FIRST = 'runs-first.js'
-/** Where a build has the files that are named by their content. */
+/** The folder of the build's content-hashed files. */
 const ASSETS = 'assets/'
 
 const CONTENT_TYPES: Record<string, string> = {
@@ -27,19 +30,24 @@ const CONTENT_TYPES: Record<string, string> = {
 }
 
 export interface StaticServer {
-  /** Address of the page, with a slash at the end. */
+  /** The URL of the page, with a trailing slash. */
   readonly url: string
   readonly port: number
-  /** Paths that were asked for and are not in dist/, in order: what the page wanted from a server that it does not have. */
+  /**
+   * The requested paths that are not in dist/, in order. They show what the page expected from a
+   * real server.
+   */
   readonly missed: string[]
-  /** From now on it has another build: the same page, whose files have other names. */
+  /** Simulates deploying a new build: the page is the same, but its assets have different paths. */
   renew(): void
   stop(): Promise<void>
 }
 
 /**
- * @param folder where on the host the page lies, such as `/~class/quorumble/`: the build must not care
- * @param first runs in each worker before anything of the page
+ * Starts the static host.
+ * @param folder the path under which the page is served, such as `/~class/quorumble/`. The build
+ *   must work under any path.
+ * @param workerPrelude a script that runs in each worker before the worker's own code
  */
 export async function startStaticServer(folder = '/', first = ''): Promise<StaticServer> {
   const missed: string[] = []
@@ -66,7 +74,11 @@ export async function startStaticServer(folder = '/', first = ''): Promise<Stati
   return { url: `http://127.0.0.1:${port}${folder}`, port, missed, renew, stop }
 }
 
-/** @param assets how this build calls the folder of its files; they name each other without it */
+/**
+ * Returns the file for a URL, or null if there is none.
+ * @param assets the current name of the assets folder. Assets refer to each other without the
+ *   folder name, so only the page needs rewriting.
+ */
 async function answer(url: string, folder: string, assets: string, first: string): Promise<{ type: string; body: Buffer } | null> {
   try {
     const path = decodeURIComponent(new URL(url, 'http://host').pathname)
@@ -83,7 +95,7 @@ async function answer(url: string, folder: string, assets: string, first: string
       body: edited(asked, body, assets, first)
     }
   } catch {
-    // No such file, or no path at all: both are "not found".
+    // A missing file and a malformed path both result in 404.
     return null
   }
 }

@@ -1,16 +1,17 @@
-/** Stands in for the translator of a browser, which asks a server that tests do not. */
+/** Emulates a browser's page translation, because the real feature needs an external server. */
 import type { Page } from 'playwright-core'
 
 declare global {
   interface Window {
-    /** Shows the page as it was. */
+    /** Restores the original text. */
     untranslate?: () => void
   }
 }
 
 /**
- * Translates the page into capitals, as browsers do it: each text goes, and a <font> with other words takes its place, a moment later. What is new or written anew follows. As text, because what runs
- * in the page must not be touched by what runs these files.
+ * A script that "translates" the page into upper case the way browsers translate: after a short
+ * delay, it replaces each text node with a `<font>` element. It also translates text that is added
+ * or changed later. The code is a string so that the test runner does not transform it.
  */
 const TRANSLATOR = `{
   const originals = new Map()

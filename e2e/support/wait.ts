@@ -1,34 +1,50 @@
-/** Waiting for a condition, never for a time. */
+/**
+ * Helpers that wait for a condition instead of a fixed time, with timeouts scaled to the machine's
+ * load.
+ */
 import { availableParallelism, loadavg } from 'node:os'
 import { pace } from '../../scripts/lib/pace.mjs'
 
-/** Pauses between two questions: a tenth of what was waited so far, within these bounds. Every question takes time from the tabs that it is about. */
+/**
+ * Bounds for the polling interval, which is a tenth of the time waited so far. Each poll takes CPU
+ * time from the tabs under test.
+ */
 const POLL_MS = { min: 40, max: 400 }
 
-/** Intervals of rooms on a slow machine: whole steps, and none so slow that it outlasts every patience. */
+/**
+ * Scaled block intervals are rounded down to a multiple of `step`, and capped at `max` so that
+ * specs still finish within their timeouts.
+ */
 const INTERVAL_MS = { step: 500, most: 1500 }
 
 const pause = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms))
 
-/** How many programs want each processor. Bounds are those of a machine of one's own: on a crowded one everything waits for its turn. */
+/**
+ * Returns the load average per core, and at least 1. Time limits assume an idle machine, and
+ * everything is slower by this factor on a busy one.
+ */
 export const crowd = (): number => Math.max(1, loadavg()[0]! / availableParallelism())
 
-/** @param ms what suffices on a quiet machine with two processors */
+/**
+ * Scales a timeout to the current load.
+ * @param ms a timeout that is sufficient on an idle two-core machine
+ */
 export const patience = (ms: number): number => ms * crowd()
 
 /**
- * Milliseconds between two blocks of a room: tabs on slow processors need more time for each. The load does not count, since most of it is that of the tabs themselves.
- * @param ms on a quiet machine with two processors
+ * Scales a block interval to the CPU's speed, because slower tabs need more time per block. The
+ * load is ignored, since most of it comes from the tabs themselves.
+ * @param ms the interval for an idle two-core machine
  */
 export const intervalHere = (ms: number): number => Math.max(ms, Math.min(INTERVAL_MS.most, Math.floor((ms * pace()) / INTERVAL_MS.step) * INTERVAL_MS.step))
 
 /**
- * Asks until `read` gives a value that `accept` takes.
- * @param what the condition in words, for the message
- * @param timeoutMs on a quiet machine; on a crowded one it is as many times longer as programs want each processor
- * @param longestPauseMs between two questions, for what is true for a moment only
- * @throws Error naming the condition, the time waited and the value read last. An error thrown by `read` counts as "not yet": a page
- *   that reloads and a server that starts refuse for a moment.
+ * Polls `read` until it returns a value that satisfies `accept`. An error from `read` counts as
+ * "not yet", because a reloading page or a starting server fails briefly.
+ * @param what describes the condition in the timeout error
+ * @param timeoutMs the timeout on an idle machine, which is multiplied by `loadFactor()`
+ * @param maxPollMs the longest pause between polls. Lower it for conditions that hold only briefly.
+ * @throws an error with the condition, the time waited and the last value read
  */
 export async function waitFor<T>(
   what: string,
@@ -55,7 +71,10 @@ export async function waitFor<T>(
   }
 }
 
-/** A frozen tab never answers: give up at the end all the same. */
+/**
+ * Rejects if `value` does not settle within `ms`. Calls to a frozen tab would otherwise never
+ * return.
+ */
 export async function withinMs<T>(ms: number, value: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined
   const limit = new Promise<never>((_resolve, reject) => {

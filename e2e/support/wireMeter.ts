@@ -1,17 +1,26 @@
-/** A way to a server that counts what comes back over its WebSockets: what a tab reads from peers, noise, multiplexing and all. */
+/**
+ * A TCP proxy that counts the bytes that a server sends over WebSockets. This is what a tab
+ * downloads from its peers, including the overhead of Noise encryption and multiplexing.
+ */
 import { connect, createServer } from 'node:net'
 import type { AddressInfo, Socket } from 'node:net'
 
 export interface WireMeter {
-  /** `http://127.0.0.1:<port>`, no slash at the end: answers as the server does. */
+  /**
+   * The proxy's URL, `http://127.0.0.1:<port>`, without a trailing slash. Use it in place of the
+   * server's URL.
+   */
   readonly url: string
-  /** From the server, over WebSockets, since the start or the last `reset`. */
+  /** Returns the WebSocket bytes sent by the server since the start or the last `reset`. */
   bytes(): number
   reset(): void
   stop(): Promise<void>
 }
 
-/** @param port of the server, on this machine */
+/**
+ * Starts the proxy.
+ * @param port the port of the server on this machine
+ */
 export async function startWireMeter(port: number): Promise<WireMeter> {
   let bytes = 0
   const open = new Set<Socket>()
@@ -19,7 +28,7 @@ export async function startWireMeter(port: number): Promise<WireMeter> {
     const far = connect(port, '127.0.0.1')
     let isSocket = false
     near.on('data', (chunk: Buffer) => {
-      // The page keeps connections open for several requests; one that is upgraded stays so.
+      // A connection can carry several HTTP requests, but it stays a WebSocket once it is upgraded.
       if (!isSocket) isSocket = /\r\nupgrade: websocket\r\n/i.test(chunk.toString('latin1'))
       far.write(chunk)
     })

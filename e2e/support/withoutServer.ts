@@ -1,4 +1,7 @@
-/** Specifications without a server: the page comes from a static host, and each specification has a browser context of its own. */
+/**
+ * Runs specs without a server. The page comes from a static host, and each spec gets its own
+ * browser context.
+ */
 import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
 import { afterAll, beforeAll } from 'vitest'
 import { GRAPHICS_CARD, launchBrowser, sharedBrowser } from './chromium'
@@ -9,16 +12,19 @@ import type { StaticServer } from './staticServer'
 interface Visit {
   url: string
   context: BrowserContext
-  /** What a failure tells of; the body adds to it. */
+  /** The pages to include in a failure report. The spec adds the pages that it opens. */
   pages: Page[]
 }
 
 interface VisitOptions extends BrowserContextOptions {
-  /** The browser has a graphics card, and is nobody else's. */
+  /** Whether to run the spec in a dedicated browser with an emulated GPU. */
   hasCard?: boolean
 }
 
-/** For a group of specifications. @returns what runs one of them, under a name for its report */
+/**
+ * Sets up a static host for a group of specs.
+ * @returns a function that runs one spec, given a name for its failure report
+ */
 export function withoutServer(): (name: string, body: (visit: Visit) => Promise<void>, options?: VisitOptions) => Promise<void> {
   let host: StaticServer
   beforeAll(async () => {

@@ -1,4 +1,4 @@
-/** A node that stands still, for tests of what the server makes of one. */
+/** A fake node with fixed data, for testing the server without running consensus. */
 import type { BlockCheck } from '../../src/bridge/audit'
 import type { BlockDetail, Candidate, MiningStatus, NodeSlices, Status } from '../../src/bridge/views'
 import type { HeadlessNode } from '../node'

@@ -1,4 +1,4 @@
-/** Access to the files that release 9675733 wrote (vectors/released/README.md). */
+/** Provides access to the sample files that release 9675733 wrote (vectors/released/README.md). */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,13 +9,13 @@ import { onTestFinished } from 'vitest'
 
 export const samplePath = (name: string): string => fileURLToPath(new URL(`../../vectors/released/9675733/${name}`, import.meta.url))
 
-/** Decompresses a name that ends in `.gz`. */
+/** Reads a sample as text, and decompresses it if its name ends in `.gz`. */
 export function sampleText(name: string): string {
   const bytes = readFileSync(samplePath(name))
   return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString()
 }
 
-/** An empty folder that is removed when the current test ends. */
+/** Creates an empty folder that is removed when the current test ends. */
 export function scratchFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-released-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))

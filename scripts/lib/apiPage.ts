@@ -1,4 +1,7 @@
-/** docs/API.md: each address of the server, what it is for, and what a real server has answered. */
+/**
+ * Generates docs/API.md, which describes each HTTP endpoint and shows a response from a real
+ * server.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -13,19 +16,23 @@ import { startServer } from '../../headless/server'
 export interface Answer {
   endpoint: Endpoint
   status: number
-  /** The request as a person types it. */
+  /** The request as a shell command. */
   command: string
-  /** JSON, or a text that is none. */
+  /** The parsed JSON, or the raw text if the response is not JSON. */
   body: unknown
 }
 
 const PAGE_URL = 'http://127.0.0.1:8080'
-/** Longest text that a page shows whole, characters. */
+/** Strings longer than this are truncated in the examples. */
 const SHOWN = 90
 const SHORT_HEX = 8
 const PAGE_WIDTH = 120
 
-/** A room with something to tell: a server, an agent that has published a meme and offered an alliance, and a stranger who signs elsewhere. */
+/**
+ * Starts a server and calls every endpoint once. To make the responses informative, an agent first
+ * publishes a meme and offers an alliance, and a new key submits a transaction that was signed
+ * offline.
+ */
 export async function askAll(): Promise<Answer[]> {
   const root = await mkdtemp(join(tmpdir(), 'quorumble-api-'))
   const options = { ...readOptions(['--data', root, '--block-interval', '500'], {})!, port: 0 }
@@ -61,7 +68,8 @@ export async function askAll(): Promise<Answer[]> {
     }
     const ofWaiting = ENDPOINTS.filter(({ path }) => path === '/api/transactions').sort((a, b) => b.method.localeCompare(a.method))
     let answers: Answer[]
-    // A block may take what was handed in before it is listed: then the next one is.
+    // A block may include the submitted transaction before it is listed. In that case, submit
+    // another.
     do {
       answers = []
       for (const endpoint of ofWaiting) answers.push(await ask(endpoint))
@@ -75,7 +83,7 @@ export async function askAll(): Promise<Answer[]> {
   }
 }
 
-/** Of a stranger, another one each time. */
+/** Signs a registration with a new key on every call. */
 async function registration(networkId: string): Promise<string> {
   const key = await newKey({ name: 'Ada', networkId })
   const signed = key.ok ? await signTransaction({ key: key.value, networkId, nonce: 0, intent: { kind: 'register', name: 'Ada' } }) : key
@@ -83,7 +91,10 @@ async function registration(networkId: string): Promise<string> {
   return signed.value
 }
 
-/** What a reader needs of an answer: long digits and texts are cut, and of a list its first entry stands for all. */
+/**
+ * Shortens a response for display. Long hex strings and text are truncated, and each list is
+ * reduced to its first item.
+ */
 function shown(value: unknown): unknown {
   if (typeof value === 'string') {
     if (/^[0-9a-f]{24,}$/.test(value)) return `${value.slice(0, SHORT_HEX)}…`
@@ -102,7 +113,7 @@ const example = async ({ body }: Answer): Promise<string> =>
         .join('\n')}\n…\n\`\`\``
     : `\`\`\`json\n${(await format(JSON.stringify(shown(body)), { parser: 'json', printWidth: PAGE_WIDTH })).trim()}\n\`\`\``
 
-/** What the page says of an address before the example. */
+/** Renders the heading and description that precede an endpoint's example. */
 export const headOf = ({ method, path, what }: Endpoint): string => `## ${method} ${path.replace(/[<>]/g, '\\$&')}\n\n${what}\n`
 
 export async function pageOf(answers: readonly Answer[]): Promise<string> {

@@ -2,7 +2,7 @@
 /** Finds and installs the programs that the cross-browser suite needs besides Chromium. */
 import { installOnDebian, which } from './systemPackages.mjs'
 
-/** Each program's command names, best first, and the Debian package that provides it. */
+/** Each program's command names in order of preference, and the Debian package that provides it. */
 const PROGRAMS = {
   firefox: { commands: ['firefox-esr', 'firefox'], debian: 'firefox-esr' },
   webkit: { commands: ['WebKitWebDriver'], debian: 'webkit2gtk-driver' },

@@ -1,27 +1,34 @@
 // @ts-check
 /**
- * Which files of dist/ a visitor downloads when. Vite's manifest knows the page's chunks; workers are bundles of their own that it does
- * not list, so their imports are read from the emitted code.
+ * Works out which files in dist/ a visitor downloads at each stage. Vite's manifest lists the
+ * page's chunks but not the workers, which are separate bundles, so imports are read from the
+ * emitted code.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 
-/** @typedef {{file: string, src?: string, isEntry?: boolean, imports?: string[], dynamicImports?: string[]}} Chunk */
+/**
+ * @typedef {{file: string, src?: string, isEntry?: boolean, imports?: string[], dynamicImports?: string[]}}
+ *   Chunk
+ */
 /** @typedef {Record<string, Chunk>} Manifest */
 
 const STATIC_IMPORT = /(?:\bfrom|\bimport)\s*["'](\.{1,2}\/[^"']+\.js)["']/g
-/** `new URL("node.worker-x.js", import.meta.url)`: a worker, a wasm module. The name is relative to the file, or to the page. */
+/**
+ * Matches a reference to a worker or wasm module, such as `new URL("node.worker-x.js",
+ * import.meta.url)`. The name is relative to the file or to the page.
+ */
 const ASSET_URL = /new URL\(\s*(?:""\s*\+\s*)?["'`]([^"'`]+\.(?:js|wasm))["'`]/g
 
 /** @param {string} code @param {RegExp} pattern @returns {string[]} */
 const matches = (code, pattern) => [...code.matchAll(pattern)].map(match => match[1] ?? '')
 
 /**
- * Every file that loading `entry` brings in.
+ * Returns the entry files and everything that they import statically.
  * @param {string} dist
  * @param {string[]} entries paths relative to `dist`
- * @param {{wasm: boolean}} options whether to count the WebAssembly files that they refer to
- * @returns {string[]} paths relative to `dist`, each once
+ * @param {{wasm: boolean}} options whether to include the WebAssembly files that they refer to
+ * @returns {string[]} unique paths relative to `dist`
  */
 export function closure(dist, entries, { wasm }) {
   /** @type {Set<string>} */
@@ -42,7 +49,12 @@ export function closure(dist, entries, { wasm }) {
   return [...seen].sort()
 }
 
-/** @param {string} dist @param {string} from @param {string} name @returns {string | null} path relative to `dist`, null when it is not ours */
+/**
+ * @param {string} dist
+ * @param {string} from
+ * @param {string} name
+ * @returns {string | null} the path relative to `dist`, or null if the build has no such file
+ */
 function locate(dist, from, name) {
   const beside = relative(dist, join(dist, dirname(from), name))
   if (existsSync(join(dist, beside))) return beside
@@ -50,10 +62,12 @@ function locate(dist, from, name) {
 }
 
 /**
+ * Groups the built files by when they are downloaded. `firstPeer` includes `firstScreen`, each
+ * screen lists only what it adds to the first screen, and `sandbox` lists what is needed to run a
+ * script.
  * @param {string} dist
- * @returns {{firstScreen: string[], firstPeer: string[], screens: {name: string, files: string[]}[], sandbox: string[]}} `firstPeer` includes
- *   `firstScreen`; a screen lists only what it adds to the first one; `sandbox` is what running a script brings in
- * @throws Error when dist/ holds no page with an entry, or no node worker
+ * @returns {{firstScreen: string[], firstPeer: string[], screens: {name: string, files: string[]}[], sandbox: string[]}}
+ * @throws Error if dist/ has no page entry or no node worker
  */
 export function readBundle(dist) {
   /** @type {unknown} */
@@ -68,7 +82,8 @@ export function readBundle(dist) {
   const screens = lazyChunks
     .filter(chunk => isScreen(chunk))
     .map(chunk => ({ name: chunk.src ?? chunk.file, files: closure(dist, [chunk.file], { wasm: false }).filter(file => !firstScreen.includes(file)) }))
-  // Lazy code that is no screen is what the page needs to reach its worker and its peers.
+  // Lazy chunks that are not screens hold the code that connects the page to its worker and its
+  // peers.
   const plumbing = lazyChunks.filter(chunk => !isScreen(chunk) && isDynamic.has(chunk)).map(chunk => chunk.file)
   const page = closure(dist, [entry.file, ...plumbing], { wasm: false })
   const worker = workerIn(dist, [...firstScreen, ...lazyChunks.map(chunk => chunk.file)], 'node')
@@ -97,9 +112,12 @@ function reachable(manifest, start) {
 const dynamicSources = manifest => new Set(Object.values(manifest).flatMap(chunk => (chunk.dynamicImports ?? []).map(key => manifest[key])))
 
 /**
- * @param {string} dist @param {string[]} files that may start it @param {string} name
+ * Returns the path of the named worker.
+ * @param {string} dist
+ * @param {string[]} files the files that might start the worker
+ * @param {string} name
  * @returns {string}
- * @throws Error when none does
+ * @throws Error if none of the files starts it
  */
 function workerIn(dist, files, name) {
   const pattern = new RegExp(`(^|/)${name}\\.worker[^/]*\\.js$`)

@@ -10,7 +10,10 @@ const write = (path: string, text: string) => {
   writeFileSync(join(dist, path), text)
 }
 
-/** Shaped like a build: an entry, a shared chunk, a lazy screen, lazy plumbing that starts the node worker. */
+/**
+ * Creates a fake build with an entry, a shared chunk, a lazy screen and a lazy chunk that starts
+ * the node worker.
+ */
 beforeEach(() => {
   dist = mkdtempSync(join(tmpdir(), 'quorumble-bundle-'))
   const manifest = {
@@ -35,29 +38,29 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(dist, { recursive: true, force: true }))
 
-it('the first screen is the entry with all that it imports statically, and nothing later', () => {
+it('counts only the entry and its static imports towards the first screen', () => {
   expect(readBundle(dist).firstScreen).toEqual(['assets/index.js', 'assets/shared.js'])
 })
 
-it('up to the first peer come the plumbing and everything that the node worker loads, wasm too, but no other screen or worker', () => {
+it('counts the lazy client, the node worker and its wasm towards the first peer, but no other screen or worker', () => {
   const expected = ['assets/client.js', 'assets/index.js', 'assets/node.worker-1.js', 'assets/shared.js', 'assets/x.wasm']
   expect(readBundle(dist).firstPeer.sort()).toEqual(expected)
 })
 
-it('the sandbox is what the worker for scripts loads, wasm too', () => {
+it('counts the script worker and its wasm towards the sandbox', () => {
   expect(readBundle(dist).sandbox).toEqual(['assets/agent.worker-1.js', 'assets/quick.wasm'])
 })
 
-it('a lazy screen counts what it adds', () => {
+it('counts only the files that a lazy screen adds to the first screen', () => {
   expect(readBundle(dist).screens).toEqual([{ name: 'src/app/Chain.svelte', files: ['assets/Chain.js', 'assets/rows.js'] }])
 })
 
-it('a build without the node worker is an error, not a small bundle', () => {
+it('throws if the build has no node worker', () => {
   write('assets/client.js', 'export const none=1')
   expect(() => readBundle(dist)).toThrow(/node worker/)
 })
 
-it('a cycle of imports ends', () => {
+it('terminates on an import cycle', () => {
   write('assets/core.js', 'import"./rows.js"')
   write('assets/rows.js', 'import"./core.js"')
   expect(closure(dist, ['assets/core.js'], { wasm: false })).toEqual(['assets/core.js', 'assets/rows.js'])

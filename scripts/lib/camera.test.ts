@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Camera } from './camera'
 
-it('is done with the last picture that was asked for, and never where all are wanted', () => {
+it('is done after the last requested screenshot, and never when all states are requested', () => {
   const [some, all] = [new Camera('', ['room', 'why-won']), new Camera('', null)]
   for (const camera of [some, all]) camera.taken.push('room-dark.png', 'why-won-phone-dark.png')
   expect(some.isDone()).toBe(false)

@@ -1,4 +1,7 @@
-/** Takes a page as it stands, in every size and theme, and puts all pictures on one page to look at. */
+/**
+ * Takes screenshots of a page in every size and theme, and writes an overview page that shows them
+ * all.
+ */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
@@ -11,22 +14,28 @@ const SIZES = [
 ] as const
 
 export class Camera {
-  /** File names, in the order in which they were taken. */
+  /** The file names of the screenshots, in capture order. */
   readonly taken: string[] = []
   readonly #cut: string[] = []
 
-  /** @param only names of states; null: all */
+  /** @param only the names of the states to capture, or null for all */
   constructor(
     readonly folder: string,
     readonly only: readonly string[] | null
   ) {}
 
-  /** All that was asked for is there. */
+  /**
+   * Returns true once every state in `only` has been captured. It is always false if `only` is
+   * null.
+   */
   isDone(): boolean {
     return this.only !== null && this.only.every(name => this.taken.includes(`${name}-${THEMES[0]}.png`))
   }
 
-  /** @param ready is looked for again after each change of size */
+  /**
+   * Captures the page's current state.
+   * @param ready a selector to wait for before each screenshot
+   */
   async take(page: Page, name: string, ready = 'main h1'): Promise<void> {
     if (this.only !== null && !this.only.includes(name)) return
     await mkdir(this.folder, { recursive: true })
@@ -36,7 +45,7 @@ export class Camera {
         await page.emulateMedia({ colorScheme })
         await page.locator(ready).first().waitFor()
         const file = `${name}-${suffix}${colorScheme}.png`
-        // 'disabled' brings the fading from one theme to the other to its end.
+        // 'disabled' fast-forwards the transition between themes.
         await page.screenshot({ path: join(this.folder, file), animations: 'disabled' })
         this.taken.push(file)
       }
@@ -46,7 +55,10 @@ export class Camera {
     console.log(name)
   }
 
-  /** @param drawings paths of pictures to compare with */
+  /**
+   * Writes the overview page and reports any state that overflowed its viewport.
+   * @param drawings paths of design drawings to show for comparison
+   */
   async finish(drawings: readonly string[]): Promise<void> {
     await writeFile(join(this.folder, 'index.html'), overview(this.taken, drawings))
     console.log(`${this.taken.length} pictures: ${join(this.folder, 'index.html')}`)

@@ -1,27 +1,29 @@
 // @ts-check
-/** What can be said about the code without running it, tool by tool. */
+/** Defines and runs the static checks. */
 import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { patience } from './pace.mjs'
 import { root, runCommand, tool } from './stages.mjs'
 
-/** The slowest tool needs a tenth of this. */
+/** The slowest tool normally needs a tenth of this time. */
 const TOOL_TIMEOUT_MS = 300_000
 
 const FOLDERS = ['src', 'workers', 'headless', 'e2e', 'bench', 'scripts']
 
 /**
- * name → commands, the slowest first, so that it does not run alone at the end; made late because the tools may still have to be installed.
+ * The commands of each check. The slowest checks come first, so that none runs alone at the end.
+ * The commands are built lazily because the tools may not be installed yet.
  * @type {Record<string, () => string[][]>}
  */
 const CHECKS = {
-  // What is written in Svelte, ESLint and Prettier read; everything else the tools that are many times faster.
+  // ESLint and Prettier handle the Svelte files. The much faster oxlint and oxfmt handle everything
+  // else.
   lint: () => [
     [...tool('oxlint'), '-c', 'oxlint.config.js', '--type-aware', '--deny-warnings'],
     [...tool('eslint'), '.', '--max-warnings', '0']
   ],
   components: () => {
-    // It translates components into files there, and would go on to check those of components that are gone.
+    // svelte-check caches compiled components in this folder, and would keep checking deleted ones.
     rmSync(join(root, '.svelte-check'), { recursive: true, force: true })
     return [[...tool('svelte-check'), '--tsconfig', './tsconfig.app.json', '--fail-on-warnings', '--output', 'human', '--tsgo']]
   },
@@ -38,8 +40,9 @@ const CHECKS = {
 export const CHECK_NAMES = Object.keys(CHECKS)
 
 /**
+ * Runs the commands of a check, and stops at the first that fails.
  * @param {string} name one of CHECK_NAMES
- * @returns {Promise<import('./stages.mjs').Ending>} after the first command that fails
+ * @returns {Promise<import('./stages.mjs').Ending>}
  */
 export async function runCheck(name) {
   const sum = { ok: true, seconds: 0, timedOut: false, output: '' }

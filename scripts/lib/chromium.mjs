@@ -1,12 +1,15 @@
 // @ts-check
-/** Where a Chromium is, and how to get one. Shared by `npm test` and the end-to-end specs; needs no package to be loaded. */
+/**
+ * Finds or installs Chromium for `npm test` and the end-to-end tests. This module can be loaded
+ * before any packages are installed.
+ */
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 
-/** Names under which distributions install it, best first. */
+/** The command names that distributions use for Chromium, in order of preference. */
 const SYSTEM_NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']
 
 /** @param {string} path */
@@ -27,9 +30,10 @@ const onPath = name =>
     .find(isExecutable) ?? null
 
 /**
- * The Chromium to use: CHROMIUM_PATH, else the system's, else the one that Playwright keeps.
- * @returns {Promise<string | null>} path of the executable, null when there is none
- * @throws Error when CHROMIUM_PATH names something that cannot be run: falling back would test another browser than the one asked for
+ * Finds the Chromium to use: CHROMIUM_PATH if it is set, then the system's, then Playwright's.
+ * @returns {Promise<string | null>} the path of the executable, or null if there is none
+ * @throws Error if CHROMIUM_PATH is not executable, because a fallback would test a different
+ *   browser from the one requested
  */
 export async function findChromium() {
   const wanted = process.env.CHROMIUM_PATH
@@ -46,14 +50,18 @@ export async function findChromium() {
   return own && existsSync(own) ? own : null
 }
 
-/** A Chromium without a usable sandbox aborts at once; this only ends a probe that hangs. */
+/**
+ * Chromium aborts immediately if its sandbox is unusable, so this timeout only ends a probe that
+ * hangs.
+ */
 const PROBE_TIMEOUT_MS = 30_000
 
 /**
- * Starts Chromium on an empty page to see whether it refuses to run with its sandbox. It does so as
- * root, in most containers, and on Ubuntu 24.04, which restricts user namespaces.
+ * Starts Chromium on an empty page to check whether its sandbox works. The sandbox fails for root,
+ * in most containers, and on Ubuntu 24.04, which restricts user namespaces.
  * @param {string} executable
- * @returns {boolean} false only for a sandbox error, so that other faults surface at the real launch
+ * @returns {boolean} false only for a sandbox error, so that other faults surface at the real
+ *   launch
  */
 export function hasUsableSandbox(executable) {
   const profile = mkdtempSync(join(tmpdir(), 'quorumble-probe-'))
@@ -69,13 +77,17 @@ function run(command, args) {
   return spawnSync(command, args, { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } }).status === 0
 }
 
-/** How to become root without a question: nothing as root, `sudo -n` where that is allowed, else null. @returns {string[] | null} */
+/**
+ * Returns the command prefix that gains root without a password prompt.
+ * @returns {string[] | null} an empty list for root, `sudo -n` if that is allowed, and otherwise
+ *   null
+ */
 function rootPrefix() {
   if (process.getuid?.() === 0) return []
   return onPath('sudo') && spawnSync('sudo', ['-n', 'true'], { stdio: 'ignore' }).status === 0 ? ['sudo', '-n'] : null
 }
 
-/** Debian itself: Ubuntu's package of the same name is a stub for another packager. */
+/** Matches only Debian itself, because Ubuntu's chromium package is just a stub for a snap. */
 const isDebian = () => existsSync('/etc/os-release') && /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8')) && onPath('apt-get') !== null
 
 /** @param {string[]} prefix */
@@ -87,16 +99,19 @@ function installFromDebian(prefix) {
   return apt('update') && apt('install', '-y', '--no-install-recommends', 'chromium')
 }
 
-/** @param {boolean} withLibraries also install the system libraries that it needs, as root */
+/**
+ * @param {boolean} withLibraries whether to install the required system libraries too, which needs
+ *   root
+ */
 function installFromPlaywright(withLibraries) {
   const cli = join(dirname(createRequire(import.meta.url).resolve('playwright-core/package.json')), 'cli.js')
   return run(process.execPath, [cli, 'install', ...(withLibraries ? ['--with-deps'] : []), 'chromium'])
 }
 
 /**
- * Finds a Chromium or installs one, and says what it does.
- * @returns {Promise<string>} path of the executable
- * @throws Error with a sentence for people when there is no way
+ * Finds Chromium or installs it, and logs each step.
+ * @returns {Promise<string>} the path of the executable
+ * @throws Error with installation instructions if it cannot be installed
  */
 export async function ensureChromium() {
   const found = await findChromium()

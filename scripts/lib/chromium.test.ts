@@ -9,7 +9,7 @@ it.each([
   ['finds no sandbox', 'echo "FATAL: No usable sandbox!" >&2; exit 134', false],
   ['has a misconfigured helper', 'echo "The SUID sandbox helper binary was found, but is not configured correctly." >&2; exit 134', false],
   ['fails for another reason', 'echo "libnss3.so: cannot open shared object file" >&2; exit 127', true]
-])('the sandbox probe, for a Chromium that %s', (_, script, usable) => {
+])('detects whether the sandbox is usable when Chromium %s', (_, script, usable) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorumble-chromium-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const executable = join(folder, 'chromium')

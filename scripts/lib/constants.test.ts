@@ -37,7 +37,7 @@ const reader = new ConstantReader(
 )
 
 describe('ConstantReader', () => {
-  it('finds top-level numbers with upper-case names, follows imports, and reads the comment above', () => {
+  it('evaluates top-level upper-case constants across imports and reads their comments', () => {
     expect(reader.numbersOf('a/one.ts').map(({ name, value, comment }) => [name, value, comment])).toEqual([
       ['TWICE', 42, 'Twice the base.'],
       ['ALONE', 5, 'Twice the base.'],
@@ -48,7 +48,7 @@ describe('ConstantReader', () => {
     ])
   })
 
-  it('reads the script of a component', () => {
+  it('reads constants from the script of a Svelte component', () => {
     expect(reader.numbersOf('a/Three.svelte')).toEqual([{ name: 'ROWS', value: 12, file: 'a/Three.svelte', comment: 'Rows shown.' }])
   })
 })

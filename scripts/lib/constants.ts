@@ -1,4 +1,7 @@
-/** Named numbers of the source, read from its syntax tree: what docs/LIMITS.md must list. Nothing of the source is run. */
+/**
+ * Reads named numeric constants and their comments for docs/LIMITS.md. It uses the syntax tree and
+ * never runs the source.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
 import ts from 'typescript'
@@ -7,21 +10,27 @@ export interface NamedNumber {
   /** `NAME`, or `NAME.property` for a member of an object of numbers. */
   name: string
   value: number
-  /** Path from the top folder. */
+  /** The path relative to the repository root. */
   file: string
-  /** The comment above it, or above the declaration that it follows directly; one line, '' where there is none. */
+  /**
+   * The comment above the constant or its group, joined into one line. It is empty if there is no
+   * comment.
+   */
   comment: string
 }
 
 interface Scope {
   declarations: Map<string, ts.Expression>
-  /** Local name → file and name there. */
+  /** Maps each imported local name to its source file and exported name. */
   imports: Map<string, { file: string; name: string }>
 }
 
 const UPPER_CASE = /^[A-Z][A-Z0-9_]+$/
 
-/** @param root the top folder @param read text of a file, path from the top folder; tests give their own */
+/**
+ * @param root the repository root
+ * @param read reads a file by its path relative to the root; tests supply their own
+ */
 export class ConstantReader {
   readonly #scopes = new Map<string, Scope>()
   readonly #read: (file: string) => string
@@ -32,7 +41,10 @@ export class ConstantReader {
     this.#exists = exists
   }
 
-  /** Every top-level constant with an upper-case name whose value is a number, or an object of numbers, in the order of the file. */
+  /**
+   * Returns every top-level upper-case constant whose value is a number or an object of numbers, in
+   * source order.
+   */
   numbersOf(file: string): NamedNumber[] {
     const source = this.#parse(file)
     const found: NamedNumber[] = []
@@ -62,7 +74,10 @@ export class ConstantReader {
     return members.every(member => member !== null) ? members : []
   }
 
-  /** @returns null for whatever is no arithmetic of numbers and of other such constants */
+  /**
+   * @returns null unless the expression is arithmetic on number literals and other numeric
+   *   constants
+   */
   #evaluate(expression: ts.Expression, file: string): number | null {
     const plain = unwrap(expression)
     if (ts.isNumericLiteral(plain)) return Number(plain.text)
@@ -111,7 +126,7 @@ export class ConstantReader {
   }
 }
 
-/** The first script of a component; its lines keep their text, not their numbers. */
+/** Returns the first script block of a Svelte component. Line numbers are not preserved. */
 function scriptOf(component: string): string {
   return /<script[^>]*>([\s\S]*?)<\/script>/.exec(component)?.[1] ?? ''
 }
@@ -140,7 +155,7 @@ function combine(operator: ts.SyntaxKind, left: number, right: number): number |
   }
 }
 
-/** @returns null where nothing stands above */
+/** @returns null if the node has no leading comment */
 function commentAbove(source: ts.SourceFile, node: ts.Node): string | null {
   const last = ts.getLeadingCommentRanges(source.text, node.pos)?.at(-1)
   if (last === undefined) return null
@@ -152,7 +167,7 @@ function commentAbove(source: ts.SourceFile, node: ts.Node): string | null {
     .trim()
 }
 
-/** No empty line between this statement and the one before. */
+/** Returns true if no blank line separates this statement from the previous one. */
 function followsDirectly(source: ts.SourceFile, statement: ts.Node): boolean {
   return !/\n\s*\n/.test(source.text.slice(statement.pos, statement.getStart(source)))
 }

@@ -1,5 +1,8 @@
 // @ts-check
-/** The types of the library for those who install it: the declarations of its entry, and of each file that they name. */
+/**
+ * Generates the library's type declarations, starting at its entry file and following every import
+ * that the declarations contain.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import ts from 'typescript'
@@ -8,8 +11,8 @@ const IMPORT = /(from |import\()(['"])(\.{1,2}\/[^'"]+)\2/g
 
 /**
  * @param {string} entry a TypeScript file
- * @param {string} folder what `entry` and all that it names lie in
- * @param {string} target where the declarations go, in the same order of folders
+ * @param {string} folder the folder that contains `entry` and all of its imports
+ * @param {string} target the output folder, which mirrors the structure of `folder`
  */
 export function writeDeclarations(entry, folder, target) {
   const files = [entry]
@@ -22,7 +25,7 @@ export function writeDeclarations(entry, folder, target) {
     }
     const written = join(target, relative(folder, file)).replace(/\.ts$/, '.d.ts')
     mkdirSync(dirname(written), { recursive: true })
-    // Whoever reads them as Node does wants names with their ending.
+    // Node's module resolution requires file extensions in import paths.
     writeFileSync(written, outputText.replace(IMPORT, '$1$2$3.js$2'))
   }
 }

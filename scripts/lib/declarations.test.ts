@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'quorumble-types-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What TypeScript says of a script that reads the library's types as Node does. */
+/** Type-checks a script with Node's module resolution and returns the error messages. */
 function complaints(script: string): string[] {
   const file = join(folder, 'script.mts')
   writeFileSync(file, script)
@@ -18,7 +18,7 @@ function complaints(script: string): string[] {
   return ts.getPreEmitDiagnostics(ts.createProgram([file], options)).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
 }
 
-it('gives scripts the types of the library, down to a status and a transaction', () => {
+it('generates declarations that type-check a script’s use of the node status and transactions', () => {
   writeDeclarations(join(root, 'headless/library.ts'), root, folder)
   const using = (line: string) => `import { startNode } from './headless/library.js'\nconst node = await startNode({ join: 'http://127.0.0.1:8080' })\n${line}`
   expect(

@@ -1,5 +1,8 @@
 // @ts-check
-/** Runs before each unit test file: property tests draw the same cases on every run. */
+/**
+ * Fixes the fast-check seed before each unit test file, so that property tests use the same cases
+ * on every run.
+ */
 import fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env.QUORUMBLE_TEST_SEED || 1) })

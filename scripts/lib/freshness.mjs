@@ -1,27 +1,31 @@
 // @ts-check
-/** Whether something built is older than what it is built from. */
+/** Checks whether a build output is older than its sources. */
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Tests and hidden files are not part of what is built. */
+/** Tests, Markdown and hidden files do not affect a build. */
 const IRRELEVANT = /(^\.|\.(test|spec)\.ts$|\.md$)/
 
 /**
- * @param {string} target the file that a build writes
- * @param {readonly string[]} sources files and folders; what is not there counts nothing
- * @returns {boolean} also true when the target is missing
+ * @param {string} target the file that the build writes
+ * @param {readonly string[]} sources files and folders; missing paths are ignored
+ * @returns {boolean} true if the target is missing or older than a source
  */
 export function isStale(target, sources) {
   const built = statSync(target, { throwIfNoEntry: false })?.mtimeMs
   return built === undefined || sources.some(source => newest(source) > built)
 }
 
-/** @param {string} path @returns {number} milliseconds since 1970 of the latest change at or below */
+/**
+ * @param {string} path
+ * @returns {number} the latest modification time of the file, or of the folder and its contents
+ */
 function newest(path) {
   const found = statSync(path, { throwIfNoEntry: false })
   if (!found) return 0
   if (!found.isDirectory()) return found.mtimeMs
   const names = readdirSync(path).filter(name => !IRRELEVANT.test(name))
-  // A folder's own time changes when a file is removed from it, and when an editor or a test writes beside: removal must count.
+  // The folder's own modification time is the only sign that a file was deleted. It also changes
+  // when an editor or a test adds a file, which only causes an extra rebuild.
   return names.reduce((latest, name) => Math.max(latest, newest(join(path, name))), found.mtimeMs)
 }

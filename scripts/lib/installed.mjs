@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * The programs of the installed package: the command `quorumble`, the library, and the threads that both start. Everything but the database, which brings machine code along, is bundled, so that
- * whoever installs the package gets two packages and not four hundred.
+ * Builds the programs in the npm package: the `quorumble` command, the library and their worker
+ * threads. Every dependency is bundled except the database, which contains native code, so users
+ * install a few packages instead of hundreds.
  */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -13,7 +14,7 @@ import { notices } from './notices.mjs'
 import { ensurePage } from './page.mjs'
 import { root } from './stages.mjs'
 
-/** Names of files that programs find beside themselves, so each is told what it is called. */
+/** The programs locate each other by file name, so each entry has a fixed name. */
 const ENTRIES = {
   quorumble: 'headless/command.ts',
   library: 'headless/library.ts',
@@ -22,7 +23,7 @@ const ENTRIES = {
   plotEntry: 'headless/plotService.ts'
 }
 
-/** The interpreter of scripts reads its machine code from a file beside itself. */
+/** The script interpreter loads its WebAssembly from a file in the same folder. */
 const INTERPRETER = 'emscripten-module.wasm'
 
 const BRING_INTERPRETER = {
@@ -37,7 +38,10 @@ const BRING_INTERPRETER = {
 const SOURCES = ['src', 'headless', 'scripts', 'package.json', 'package-lock.json']
 const folder = join(root, 'program')
 
-/** Sentences name the commands of a checkout; who has installed the package has others. */
+/**
+ * Rewrites the npm commands in messages, which apply to a checkout, to the installed `quorumble`
+ * command.
+ */
 const OWN_COMMANDS = {
   name: 'own-commands',
   /** @param {string} code @param {string} id */
@@ -48,13 +52,14 @@ const OWN_COMMANDS = {
 }
 
 async function buildPackage() {
-  // Flat: programs find the page and each other by where they are.
+  // The output folder is flat, because the programs locate the page and each other by relative
+  // path.
   const chunks = '[name]-[hash].mjs'
   await bundleForNode(folder, ENTRIES, { plugins: [OWN_COMMANDS, BRING_INTERPRETER, notices().write], external: ['classic-level'], chunks })
   writeDeclarations(join(root, ENTRIES.library), root, join(folder, 'types'))
 }
 
-/** Builds page and programs if they are older than their sources. */
+/** Builds the page and the programs if they are older than their sources. */
 export async function ensurePackage() {
   ensurePage('npm pack')
   const sources = SOURCES.map(name => join(root, name))

@@ -1,4 +1,4 @@
-/** The states of the lab, for `npm run screenshots`. */
+/** Captures the states of the lab for `npm run screenshots`. */
 import type { BrowserContext } from 'playwright-core'
 import { openPage } from '../../e2e/support/page'
 import type { Camera } from './camera'
@@ -6,7 +6,10 @@ import type { Camera } from './camera'
 const RUN = 'r=midnight.lowestHash&s=7'
 const PICTURE = '.stage .node'
 
-/** Where each state is, which keys and buttons lead to it from there, and by what it is known. */
+/**
+ * For each state: its route, the keys and buttons that lead to it, and a selector that appears when
+ * it is ready.
+ */
 const STATES: readonly { name: string; path: string; keys?: string; buttons?: readonly string[]; ready?: string }[] = [
   { name: 'lab', path: '' },
   { name: 'lab-many', path: `?${RUN}&n=50&t=4130` },

@@ -1,13 +1,18 @@
 // @ts-check
 /**
- * npm hands SIGTERM to the shell that it runs a command in, and the shell ends without a word to the command. Whoever ends `npm start` or `npx` that way wants the server to end, and it can
- * tell by its parent, which is another one from then on.
+ * Detects that the npm process that started this one has been terminated. npm forwards SIGTERM to
+ * the shell that runs the command, but the shell exits without passing it on. The server should
+ * still stop when `npm start` or `npx` is terminated, so it watches for a change of its parent
+ * process id.
  */
 
-/** Between two looks, ms. */
+/** How often to check the parent process id. */
 const LOOK_EVERY_MS = 500
 
-/** @param {() => void} end called once, should npm be gone; never for a process that npm has not started */
+/**
+ * @param {() => void} callback called once when npm has exited, and never if npm did not start this
+ *   process
+ */
 export function whenLeftByNpm(end) {
   if (process.env.npm_lifecycle_event === undefined) return
   const parent = process.ppid

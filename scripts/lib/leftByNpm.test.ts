@@ -2,15 +2,15 @@ import { spawn } from 'node:child_process'
 import { expect, it } from 'vitest'
 
 const helper = new URL('leftByNpm.mjs', import.meta.url).href
-/** Says who it is, and lives until it is told to end. */
+/** Prints its parent's process id, then runs until it detects that npm has exited. */
 const PROGRAM = `const { whenLeftByNpm } = await import('${helper}')
 whenLeftByNpm(() => { console.log('ended'); process.exit() })
 setInterval(() => {}, 1000)
 console.log(process.ppid)`
 
-it.skipIf(process.platform === 'win32')('a command ends when the shell is gone that npm has run it in', async () => {
+it.skipIf(process.platform === 'win32')('calls back when the shell that npm started is terminated', async () => {
   const env = { ...process.env, PROGRAM, npm_lifecycle_event: 'start' }
-  // A second command keeps the shell from stepping aside for the first.
+  // The second command stops the shell from replacing itself with the first through exec.
   const shell = spawn('sh', ['-c', `"${process.execPath}" --input-type=module -e "$PROGRAM"; true`], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   let said = ''
   const over = new Promise(resolve => shell.stdout.once('close', resolve))

@@ -1,7 +1,13 @@
-/** docs/LIMITS.md: the limits that a peer, a class or a disk can meet, with the values and reasons of the source. */
+/**
+ * Generates docs/LIMITS.md, which lists the limits that users and peers can reach. The values and
+ * reasons come from the source.
+ */
 import { ConstantReader } from './constants'
 
-/** `file NAME NAME`: a name may be that of a member, `NAME.member`. */
+/**
+ * Each entry of `limits` has the form `file NAME NAME …`. A name can also refer to a member, as in
+ * `NAME.member`.
+ */
 interface Section {
   readonly heading: string
   readonly text?: string
@@ -120,13 +126,16 @@ function size(bytes: number): string {
 
 const shown = (name: string, value: number): string => (UNITS.find(([suffix]) => suffix.test(name))?.[1] ?? (each => each.toLocaleString('en-US')))(value)
 
-/** A comment that says what it bounds, a colon, and why: the two cells of a row. */
+/** Splits a comment of the form "what it limits: why" into two table cells. */
 function cellsOf(comment: string): [what: string, why: string] | null {
   const [, what, why] = /^(.+?): (.+)$/.exec(comment) ?? []
   return what === undefined || why === undefined ? null : [what, why.charAt(0).toUpperCase() + why.slice(1)]
 }
 
-/** @throws when a name is not in its file, or its comment there does not say what it bounds and why */
+/**
+ * @throws if a listed constant is missing from its file, or its comment does not have the form
+ *   "what it limits: why"
+ */
 export function limitsPage(root: string): string {
   const reader = new ConstantReader(root)
   const rowsOf = (line: string): string[] => {

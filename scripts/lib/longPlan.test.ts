@@ -13,26 +13,26 @@ const ended = (seed: number, invariant: string | null = null): SeedResult => ({
   failed: invariant === null ? null : { invariant, message: 'broke', at: 1 }
 })
 
-describe('the plan of a long run', () => {
-  it('covers every seed once, and the last slice may be shorter', () => {
+describe('long run plan', () => {
+  it('covers every seed exactly once, with a shorter last slice if needed', () => {
     const plan = [newProgress(campaign('chaos', 2 * SLICE_SEEDS + 3), 1000)]
     const seeds = slicesLeft(plan).flatMap(({ firstSeed, seeds: count }) => Array.from({ length: count }, (_, i) => firstSeed + i))
     expect(new Set(seeds).size).toBe(seeds.length)
     expect([Math.min(...seeds), Math.max(...seeds), seeds.length]).toEqual([1000, 1000 + 2 * SLICE_SEEDS + 2, 2 * SLICE_SEEDS + 3])
   })
 
-  it('cuts long seeds into shorter slices', () => {
+  it('uses smaller slices for seeds that take longer', () => {
     const plan = [newProgress({ ...campaign('chaos', 50), minutes: 60 }, 0)]
     expect(slicesLeft(plan).map(({ seeds }) => seeds)).toEqual([8, 8, 8, 8, 8, 8, 2])
   })
 
-  it('gives each campaign its share from the beginning on, also a short one', () => {
+  it('interleaves short and long campaigns from the start', () => {
     const plan = [newProgress(campaign('chaos', 40 * SLICE_SEEDS), 0), newProgress(campaign('vision', 10 * SLICE_SEEDS), 0)]
     const firstHalf = slicesLeft(plan).slice(0, 25)
     expect(firstHalf.filter(slice => slice.campaign === 1)).toHaveLength(5)
   })
 
-  it('goes on where a slice was stopped, and does not run a finished one again', () => {
+  it('resumes an interrupted slice and skips finished slices', () => {
     const plan = [newProgress(campaign('chaos', 2 * SLICE_SEEDS), 1000)]
     const progress = plan[0]!
     for (let i = 0; i < SLICE_SEEDS; i++) note(progress, 0, ended(1000 + i))
@@ -41,7 +41,7 @@ describe('the plan of a long run', () => {
     expect(seedsDone(progress)).toBe(SLICE_SEEDS + 7)
   })
 
-  it('after a mend runs the slices of failed seeds anew, from their first seed on, and no others', () => {
+  it('resets only the slices that contain failed seeds', () => {
     const plan = [newProgress(campaign('chaos', 2 * SLICE_SEEDS), 1000)]
     const progress = plan[0]!
     for (let i = 0; i < 2 * SLICE_SEEDS; i++) note(progress, Math.floor(i / SLICE_SEEDS), ended(1000 + i, i === SLICE_SEEDS + 3 ? 'L2' : null))
@@ -50,7 +50,7 @@ describe('the plan of a long run', () => {
     expect(countFailures(progress)).toEqual({ violations: 0, stalls: 0 })
   })
 
-  it('counts the rooms of a slice once, however often it is run', () => {
+  it('does not count room totals twice when a slice is rerun', () => {
     const plan = [newProgress({ ...campaign('chaos', 2 * SLICE_SEEDS), attack: 'gate', minutes: 1 }, 0)]
     const progress = plan[0]!
     const calm = { peopledMs: 1000, quietMs: 10, longestMs: 100, diedAtMs: null }
@@ -64,7 +64,7 @@ describe('the plan of a long run', () => {
     expect(progress.rooms).toEqual({ peopledMs: 2000, quietMs: 20, longestMs: 100, dead: 0 })
   })
 
-  it('adds up how the rooms of a campaign lived, and shows its families in one row', () => {
+  it('sums the room totals of all families into one row', () => {
     const plan = ['chaos', 'vision'].map(family => newProgress({ ...campaign(family, 100), attack: 'gate', minutes: 2 }, 0))
     note(plan[0]!, 0, { ...ended(0), peopledMs: 100_000, quietMs: 1000, longestMs: 6000, diedAtMs: null })
     note(plan[0]!, 0, { ...ended(1, 'L7'), peopledMs: 20_000, quietMs: 9000, longestMs: 14_000, diedAtMs: 5000 })
@@ -74,7 +74,7 @@ describe('the plan of a long run', () => {
     expect(page).toContain('Together 3 seeds, 0.1 virtual hours')
   })
 
-  it('counts the time that the room mix really ran, and the runs that left the bound', () => {
+  it('counts the actual time of the room mix and the runs that exceeded the Byzantine bound', () => {
     const mix = newProgress({ ...campaign('chaos', 100), mix: 'room', nodes: null, minutes: 4 }, 0)
     note(mix, 0, { ...ended(0), virtualMs: 3_540_000, isOutOfBound: false })
     note(mix, 0, { ...ended(1), virtualMs: 60_000, isOutOfBound: true })
@@ -88,7 +88,7 @@ describe('the plan of a long run', () => {
     ])
   })
 
-  it('tells violations from stalls', () => {
+  it('counts violations and stalls separately', () => {
     const progress = newProgress(campaign('chaos', 10), 0)
     for (const result of [ended(0), ended(1, 'S1'), ended(2, 'L1'), ended(3, 'throw')]) note(progress, 0, result)
     expect(countFailures(progress)).toEqual({ violations: 2, stalls: 1 })
@@ -96,7 +96,7 @@ describe('the plan of a long run', () => {
   })
 })
 
-describe('the record of a long run', () => {
+describe('long run record', () => {
   const runOf = (...plan: Progress[]): LongRun => ({ minutes: 10, commit: 'abc', processMs: 7_200_000, earlier: null, plan })
   const after = (results: SeedResult[]): Progress => {
     const progress = newProgress(campaign('chaos', 2 * SLICE_SEEDS), 1000)
@@ -104,7 +104,7 @@ describe('the record of a long run', () => {
     return progress
   }
 
-  it('one other history, or two in another order, give another digest', () => {
+  it('changes the digest when a history differs or the order changes', () => {
     const digests = [
       after([ended(1000), ended(1001)]),
       after([ended(1000), { ...ended(1001), logHash: 'other' }]),
@@ -115,14 +115,14 @@ describe('the record of a long run', () => {
     expect(after([ended(1000), ended(1001)]).slices[0]).toEqual({ done: 2, first: 'log 1000', digest: digests[0] })
   })
 
-  it('a digest does not depend on where the run was interrupted', () => {
+  it('produces the same digest after an interruption', () => {
     const whole = after([ended(1000), ended(1001), ended(1002)])
     const halted = JSON.parse(JSON.stringify(after([ended(1000), ended(1001)]))) as Progress
     note(halted, 0, ended(1002))
     expect(halted).toEqual(whole)
   })
 
-  it('samples come from begun slices only, and others with each turn', () => {
+  it('samples only started slices and rotates through them', () => {
     const progress = newProgress(campaign('chaos', 3 * SLICE_SEEDS), 1000)
     const run = runOf(progress, newProgress(campaign('vision', 10), 1000))
     expect(samplesOf(run, 5)).toEqual([])
@@ -131,12 +131,12 @@ describe('the record of a long run', () => {
     expect(seeds).toEqual([[[1000, 'log 1000']], [[1000 + 2 * SLICE_SEEDS, `log ${1000 + 2 * SLICE_SEEDS}`]], [[1000, 'log 1000']]])
   })
 
-  it('takes no failed seed as a sample: once it is mended its history is another, and its slice has to be run again', () => {
+  it('never samples a failed seed, because a fix changes its history', () => {
     expect(samplesOf(runOf(after([ended(1000, 'S1')])), 0)).toEqual([])
     expect(samplesOf(runOf(after([ended(1000), ended(1001, 'S1')])), 0)).toMatchObject([{ seed: 1000 }])
   })
 
-  it('begins again as a whole, or with one family only: what the others have run still holds', () => {
+  it('restarts all campaigns, or a single family while the others keep their progress', () => {
     const earlier = runOf(after([ended(1000), ended(1001, 'S1')]), newProgress(campaign('vision', SLICE_SEEDS), 1000))
     note(earlier.plan[1]!, 0, ended(1000))
     const next = { ...runOf(newProgress(campaign('chaos', SLICE_SEEDS), 1000), newProgress(campaign('vision', SLICE_SEEDS), 1000)), processMs: 0 }
@@ -146,12 +146,12 @@ describe('the record of a long run', () => {
     expect([one.plan.map(seedsDone), one.processMs, one.earlier]).toMatchObject([[0, 1], earlier.processMs, { seeds: 2, violations: 1 }])
   })
 
-  it('sums seeds, virtual hours, violations and stalls of all campaigns', () => {
+  it('sums seeds, virtual hours, violations and stalls over all campaigns', () => {
     const run = runOf(after([ended(1, 'S1'), ended(2), ended(3, 'L2')]), after([ended(1), ended(2), ended(3)]))
     expect(sumUp(run)).toEqual({ commit: 'abc', seeds: 6, virtualHours: 1, violations: 1, stalls: 1 })
   })
 
-  it('docs/FIGURES.md says what the record says', () => {
+  it('matches the tables in docs/FIGURES.md', () => {
     const read = (path: string): string => readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
     for (const record of ['longRun', 'roomRun'])
       expect(read('docs/FIGURES.md'), record).toContain(figuresOf(JSON.parse(read(`vectors/${record}.json`)) as LongRun))

@@ -1,56 +1,64 @@
 /**
- * What a long run of the simulator has to do, cut into slices, and how far it has come. Pure; scripts/longRun.ts does it.
+ * Plans a long simulation run as slices of seeds and records its progress. This module is pure;
+ * scripts/test/longRun.ts runs the slices.
  *
- * The record says more than how many seeds held: of each slice it keeps the hash of its first history and one over all of them. Whoever runs the same seeds must come to the same
- * hashes, on any machine; if not, the rules have changed since, and the record speaks of other code.
+ * For each slice, the record stores the hash of the first history and a digest of all of them. The
+ * same seeds must produce the same hashes on any machine. A mismatch means that the behaviour has
+ * changed and the record no longer applies.
  */
 import { createHash } from 'node:crypto'
 
-/** Seeds of one slice, and its virtual minutes: some minutes of one process, so that processes seldom start and no worker waits long for the last one. */
+/**
+ * A slice is limited in both seeds and virtual minutes. It should take a few minutes, so that
+ * process start-up is rare but no worker waits long for the last slice.
+ */
 export const SLICE_SEEDS = 50
 const SLICE_MINUTES = 500
-/** Of a hash over histories, hex digits: as many as an event log's own hash has. */
+/** A digest has as many hex digits as an event log hash. */
 const DIGEST_DIGITS = 16
 
-/** The same network under many seeds. */
+/** One network configuration, simulated with many seeds. */
 export interface Campaign {
-  /** Version of the network's rules; left out: 3. */
+  /** The rules version of the network. Defaults to 3. */
   rules?: number
   family: string
-  /** Null: the family's first mode. */
+  /** Null selects the family's first mode. */
   mode: string | null
-  /** Null: the seed decides. */
+  /** Null lets the seed choose the number of nodes. */
   nodes: number | null
-  /** The fault mix; left out: fixed. */
+  /** The fault mix. Defaults to the fixed mix. */
   mix?: 'room'
-  /** The only kind of liar; left out: the standard kinds. */
+  /** Restricts Byzantine nodes to this behaviour. By default they use the standard behaviours. */
   liars?: string
   byzantine: number
   seeds: number
-  /** Virtual minutes of each seed; left out: those of the record. */
+  /** Virtual minutes per seed. Defaults to `LongRun.minutes`. */
   minutes?: number
-  /** A calm room in which only liars of this kind do something. */
+  /** Runs an otherwise fault-free room in which the Byzantine nodes use this attack. */
   attack?: string
-  /** Its room has no authority, and leaks (R12). */
+  /** If true, the room has no authority and uses the inactivity leak (R12). */
   leaks?: boolean
-  /** Habits of people who come and go. */
+  /** The pattern in which visitors join and leave. */
   visitors?: string
 }
 
-/** How a room lived, in one seed or in all of them together. */
+/** Liveness statistics of a room, for one seed or summed over many. */
 export interface RoomSums {
-  /** Time in which the server and somebody else were there, and that of it without a new final block, ms. */
+  /**
+   * `peopledMs` is the time during which the server and at least one other node were present.
+   * `quietMs` is the part of that time without a new final block.
+   */
   peopledMs: number
   quietMs: number
-  /** The longest pause, ms. */
+  /** The longest pause in finality. */
   longestMs: number
-  /** Rooms that stood still for good. */
+  /** The number of rooms that halted permanently. */
   dead: number
 }
 
-/** How one seed ended; `failed` as the simulator's command line says it. */
+/** The result of one seed, as the simulator prints it with `--json`. */
 export interface SeedResult extends Partial<Omit<RoomSums, 'dead'>> {
-  /** When the room died; null: it lives. */
+  /** When the room halted permanently, or null if it did not. */
   diedAtMs?: number | null
   virtualMs?: number
   isOutOfBound?: boolean
@@ -64,17 +72,23 @@ export interface SeedResult extends Partial<Omit<RoomSums, 'dead'>> {
 }
 
 export interface SliceRecord {
-  /** Seeds that have been run, from the slice's first on. */
+  /** The number of seeds completed, counted from the start of the slice. */
   done: number
-  /** Event-log hash of the first one. */
+  /** The event log hash of the first seed. */
   first: string
-  /** Over the event-log hashes of all of them, in order. */
+  /** A digest of the event log hashes of all completed seeds, in order. */
   digest: string
-  /** Its part of the campaign's sums. */
+  /** This slice's contribution to the campaign's totals. */
   rooms?: RoomSums
-  /** Of the room mix: the virtual time that was run, and the runs that ended because they left the Byzantine bound. */
+  /**
+   * For the room mix: the virtual time simulated, and the number of runs that ended because they
+   * exceeded the Byzantine bound.
+   */
   mix?: { virtualMs: number; outOfBound: number }
-  /** Of visitors: how often the server replaced the room, and the longest wait of a newcomer. */
+  /**
+   * For visitor campaigns: how often the server replaced the room, and the longest time that a
+   * newcomer waited.
+   */
   visits?: { newRooms: number; longestWaitMs: number }
 }
 
@@ -83,11 +97,14 @@ export interface Progress {
   firstSeed: number
   failures: SeedResult[]
   slices: SliceRecord[]
-  /** Of campaigns with people or attacks. */
+  /** Present only for campaigns with visitors or attacks. */
   rooms?: RoomSums
 }
 
-/** Sums of a record whose histories are no longer those of the code. */
+/**
+ * The totals of a run. A record also stores those of its predecessor, whose histories the code no
+ * longer produces.
+ */
 export interface Earlier {
   commit: string
   seeds: number
@@ -97,18 +114,18 @@ export interface Earlier {
 }
 
 export interface LongRun {
-  /** Virtual minutes of each seed. */
+  /** Virtual minutes per seed. */
   minutes: number
   /** The commit that the newest seeds ran on. */
   commit: string
-  /** Time of all processes together, ms. */
+  /** The total running time of all simulator processes. */
   processMs: number
   earlier: Earlier | null
   plan: Progress[]
 }
 
 export interface Slice {
-  /** Place of its campaign in the plan, and its own within the campaign. */
+  /** The index of the campaign in the plan. `slice` is the index within that campaign. */
   campaign: number
   slice: number
   firstSeed: number
@@ -126,13 +143,17 @@ const noSums = (): RoomSums => ({ peopledMs: 0, quietMs: 0, longestMs: 0, dead: 
 
 const isRoom = ({ attack, visitors }: Campaign): boolean => attack !== undefined || visitors !== undefined
 
-/** What is left, slices of all campaigns in turn: whenever the run is stopped, every family has had its share. Begun slices go on where they stopped. */
+/**
+ * Returns the unfinished slices, interleaved so that all campaigns advance evenly whenever the run
+ * is stopped. A partly finished slice resumes at its next seed.
+ */
 export function slicesLeft(plan: readonly Progress[]): Slice[] {
   const slices = plan.flatMap(({ campaign, firstSeed, slices: records }, place) =>
     records.map(({ done }, slice): Slice & { turn: number } => {
       const offset = slice * sliceSeeds(campaign)
       const size = Math.min(sliceSeeds(campaign), campaign.seeds - offset)
-      // A campaign of few slices has its turns spread over those of one with many.
+      // Sorting by relative position spreads the slices of a short campaign among those of a long
+      // one.
       return { campaign: place, slice, firstSeed: firstSeed + offset + done, seeds: size - done, turn: (slice + 0.5) / records.length }
     })
   )
@@ -142,13 +163,15 @@ export function slicesLeft(plan: readonly Progress[]): Slice[] {
     .map(({ campaign, slice, firstSeed, seeds }) => ({ campaign, slice, firstSeed, seeds }))
 }
 
-/** The next seeds of each campaign, at most so many: a short run that reaches every campaign. */
+/**
+ * Selects up to `seeds` further seeds from each campaign, for a short run that covers all of them.
+ */
 export function nextOfEach(slices: readonly Slice[], seeds: number): Slice[] {
   const firsts = slices.filter((slice, i) => slices.findIndex(({ campaign }) => campaign === slice.campaign) === i)
   return firsts.map(slice => ({ ...slice, seeds: Math.min(seeds, slice.seeds) }))
 }
 
-/** Takes in how the next seed of a slice has ended. */
+/** Records the result of the next seed in a slice. */
 export function note(progress: Progress, slice: number, result: SeedResult): void {
   const record = progress.slices[slice]!
   if (record.done === 0) record.first = result.logHash
@@ -175,7 +198,10 @@ export function note(progress: Progress, slice: number, result: SeedResult): voi
   }
 }
 
-/** Slices with a failed seed are to be run once more, from their first seed on: its cause has been mended, and what was recorded of a history ended where it failed. */
+/**
+ * Resets every slice that contains a failed seed, so that it runs again from its first seed after a
+ * fix. The recorded digest is no longer valid, because the failed history ended at the failure.
+ */
 export function reopen({ campaign, firstSeed, failures, slices, rooms }: Progress): void {
   for (const slice of new Set(failures.splice(0).map(({ seed }) => Math.floor((seed - firstSeed) / sliceSeeds(campaign))))) {
     const { peopledMs, quietMs, dead } = slices[slice]!.rooms ?? noSums()
@@ -184,7 +210,7 @@ export function reopen({ campaign, firstSeed, failures, slices, rooms }: Progres
     rooms.peopledMs -= peopledMs
     rooms.quietMs -= quietMs
     rooms.dead -= dead
-    // A record may be older than the sums of its slices.
+    // Older records have no per-slice totals, and then the longest pause cannot be recomputed.
     if (slices.every(each => each.done === 0 || each.rooms !== undefined)) rooms.longestMs = Math.max(0, ...slices.map(each => each.rooms?.longestMs ?? 0))
   }
 }
@@ -193,7 +219,10 @@ export function seedsDone({ slices }: Progress): number {
   return slices.reduce((sum, { done }) => sum + done, 0)
 }
 
-/** Invariants of liveness begin with an L; a failure of one is a stall, every other one a violation. */
+/**
+ * Counts failures of liveness invariants, whose ids start with L, as stalls, and all others as
+ * violations.
+ */
 export function countFailures({ failures }: Progress): { violations: number; stalls: number } {
   const stalls = failures.filter(({ failed }) => failed?.invariant.startsWith('L') === true).length
   return { violations: failures.length - stalls, stalls }
@@ -205,13 +234,16 @@ export function nameOf({ family, mode, nodes, byzantine, attack, visitors, liars
 
 const hoursOf = (seeds: number, minutes: number): number => Math.round((seeds * minutes) / 6) / 10
 
-/** Runs of the room mix differ in length. */
+/**
+ * Returns the virtual minutes simulated. Runs of the room mix vary in length, so their recorded
+ * time is used.
+ */
 function minutesRun(progress: Progress, minutes: number): number {
   if (progress.campaign.mix !== 'room') return seedsDone(progress) * (progress.campaign.minutes ?? minutes)
   return progress.slices.reduce((sum, { mix }) => sum + (mix?.virtualMs ?? 0), 0) / 60_000
 }
 
-/** All campaigns together. */
+/** Returns the totals over all campaigns. */
 export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
   const sum = { commit, seeds: 0, virtualHours: 0, violations: 0, stalls: 0 }
   let virtualMinutes = 0
@@ -226,8 +258,8 @@ export function sumUp({ commit, minutes, plan }: LongRun): Earlier {
 }
 
 /**
- * The `next` record after an earlier one whose histories have changed.
- * @param changed those campaigns whose have; what the others have run is taken over
+ * Creates the record that replaces `earlier` after histories have changed.
+ * @param changed selects the campaigns to restart; the others keep their progress
  */
 export function renew(earlier: LongRun | null, changed: (campaign: Campaign) => boolean, next: LongRun): LongRun {
   if (earlier === null) return next
@@ -237,14 +269,18 @@ export function renew(earlier: LongRun | null, changed: (campaign: Campaign) => 
   return { ...next, processMs: kept.length === 0 ? 0 : earlier.processMs, earlier: outdated, plan }
 }
 
-/** A history that a record vouches for. */
+/** A recorded seed and the event log hash that it must reproduce. */
 export interface Sample {
   campaign: Campaign
   seed: number
   logHash: string
 }
 
-/** One begun slice of each campaign, another one for each `turn`: running their first seeds tells whether the record speaks of this code. A failed seed tells nothing: its mend changes its history. */
+/**
+ * Picks the first seed of one started slice per campaign; `turn` rotates through the slices.
+ * Replaying these seeds shows whether the record still matches the code. Failed seeds are skipped,
+ * because a fix changes their history.
+ */
 export function samplesOf({ plan }: LongRun, turn: number): Sample[] {
   return plan.flatMap(({ campaign, firstSeed, slices, failures }) => {
     const begun = slices
@@ -255,13 +291,13 @@ export function samplesOf({ plan }: LongRun, turn: number): Sample[] {
   })
 }
 
-/** The record as a file: one line per slice, so that it grows by what was run, and two of them can be compared. */
+/** Serialises the record as JSON. Simple slices take one line each, which keeps diffs small. */
 export function textOf(run: LongRun): string {
   const text = JSON.stringify(run, null, 2)
   return `${text.replace(/\{\s+"done": (\d+),\s+"first": ("\w*"),\s+"digest": ("\w*")\s+\}/g, '{ "done": $1, "first": $2, "digest": $3 }')}\n`
 }
 
-/** The record as docs/FIGURES.md shows it. */
+/** Renders the record as Markdown for docs/FIGURES.md. */
 export function figuresOf(run: LongRun): string {
   const all = sumUp(run)
   return [
@@ -297,7 +333,10 @@ function faultRows({ plan, minutes }: LongRun): string[] {
   return ['| family | nodes | liars | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(rowOf)]
 }
 
-/** One row for open rooms, one for invited rooms and one for each single kind of liar. */
+/**
+ * Renders one row for open rooms, one for invited rooms and one for each single Byzantine
+ * behaviour.
+ */
 function mixRows({ plan, minutes }: LongRun): string[] {
   const kindOf = ({ campaign: { byzantine, liars } }: Progress): string =>
     byzantine === 0 ? 'open' : `invited, ${liars === undefined ? 'any standard liar' : `\`${liars}\``}`
@@ -314,7 +353,7 @@ function mixRows({ plan, minutes }: LongRun): string[] {
   return rows.length === 0 ? [] : [...header, ...rows.map(rowOf), '']
 }
 
-/** One row for each kind of room, its families together. */
+/** Renders one row for each attack or visitor pattern, summed over its families. */
 function roomRows({ plan, minutes }: LongRun): string[] {
   const kinds = new Map<string, Progress[]>()
   for (const progress of plan.filter(({ rooms }) => rooms !== undefined)) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { animatedWebp } from './movingPicture'
 
-/** A WebP file as Chromium makes one: its head, then one chunk with the picture. */
+/** Builds a WebP file in the form that Chromium produces: a header followed by one image chunk. */
 function still(data: string): Buffer {
   const file = Buffer.from(`RIFF....WEBPVP8 ....${data}`, 'latin1')
   file.writeUInt32LE(file.length - 8, 4)
@@ -9,7 +9,7 @@ function still(data: string): Buffer {
   return file
 }
 
-it('one file holds the canvas, and each picture with its place and time', () => {
+it('writes the canvas size and each frame’s position and duration into one file', () => {
   const first = { x: 0, y: 0, width: 640, height: 480, durationMs: 150, webp: still('odd') }
   const second = { x: 20, y: 42, width: 3, height: 5, durationMs: 400, webp: still('even') }
   const file = animatedWebp(640, 480, [first, second])

@@ -1,21 +1,21 @@
 /**
- * An animated WebP of what a page shows. Chromium encodes the pictures; here each is cut to what has changed since the one before, and all are put into one file
- * (WebP container, RFC 9649, section 2.7).
+ * Records a page as an animated WebP. Each frame is cropped to the area that changed and encoded by
+ * Chromium. The frames are then assembled into one WebP container (RFC 9649, section 2.7).
  */
 import type { Page } from 'playwright-core'
 
 export interface Frame {
-  /** Place on the canvas, even numbers. */
+  /** The frame's position on the canvas. Both coordinates must be even. */
   readonly x: number
   readonly y: number
   readonly width: number
   readonly height: number
   readonly durationMs: number
-  /** A WebP file of one opaque picture. */
+  /** A WebP file that holds one opaque image. */
   readonly webp: Buffer
 }
 
-/** Chunks begin at even places. */
+/** Chunks must start at even offsets. */
 const padded = (bytes: Buffer): Buffer => (bytes.length % 2 === 0 ? bytes : Buffer.concat([bytes, Buffer.alloc(1)]))
 
 function chunk(name: string, ...parts: Buffer[]): Buffer {
@@ -33,7 +33,7 @@ function numbers(...values: [value: number, bytes: number][]): Buffer {
   return data
 }
 
-/** The compressed picture inside a WebP file, with its chunk's head. */
+/** Extracts the compressed image chunk, including its header, from a WebP file. */
 function pictureIn(webp: Buffer): Buffer {
   for (let at = 12; at + 8 <= webp.length;) {
     const name = webp.toString('latin1', at, at + 4)
@@ -44,7 +44,10 @@ function pictureIn(webp: Buffer): Buffer {
   throw new Error('This WebP file holds no picture.')
 }
 
-/** @param frames the first covers the canvas; it begins anew for ever */
+/**
+ * Builds an animation that loops forever.
+ * @param frames the first frame must cover the whole canvas
+ */
 export function animatedWebp(width: number, height: number, frames: readonly Frame[]): Buffer {
   const ANIMATED = 2
   const OVERWRITE = 2
@@ -63,7 +66,7 @@ export function animatedWebp(width: number, height: number, frames: readonly Fra
   return Buffer.concat([Buffer.from('RIFF'), numbers([body.length, 4]), body])
 }
 
-/** What a page shows from now on, one PNG after another, until `story` has ended. */
+/** Takes PNG screenshots of the page at regular intervals until `scenario` finishes. */
 export async function film(page: Page, frameMs: number, story: () => Promise<void>): Promise<{ png: string; durationMs: number }[]> {
   const shots: { png: string; at: number }[] = []
   const told = { ended: false }
@@ -77,7 +80,10 @@ export async function film(page: Page, frameMs: number, story: () => Promise<voi
   return shots.map(({ png, at }, i) => ({ png, durationMs: (shots[i + 1]?.at ?? at + frameMs) - at }))
 }
 
-/** Runs in a blank page, which has a decoder and an encoder. */
+/**
+ * Encodes the screenshots as an animation. `page` is a blank page that provides the browser's image
+ * decoder and encoder.
+ */
 export async function encodeFilm(
   page: Page,
   film: readonly { png: string; durationMs: number }[],
@@ -98,7 +104,7 @@ export async function encodeFilm(
 interface Cut {
   canvas: { width: number; height: number }
   place: { x: number; y: number; width: number; height: number }
-  /** Base64; null: nothing has changed. */
+  /** The cropped frame in base64, or null if nothing changed. */
   webp: string | null
 }
 

@@ -1,11 +1,13 @@
 // @ts-check
-/** Sources as a few files that Node runs, the packages in them included. */
+/** Bundles sources and their npm dependencies into a few files that Node can run. */
 import { root } from './stages.mjs'
 
 /**
- * @param {string} folder that is emptied first
- * @param {Record<string, string>} input the name of each program, and its source
- * @param {{plugins: import('vite').PluginOption[], external: string[], chunks: string}} options `external`: packages that stay outside; `chunks`: names of the files that programs share
+ * @param {string} folder the output folder, which is emptied first
+ * @param {Record<string, string>} input maps each program's name to its source file
+ * @param {{plugins: import('vite').PluginOption[], external: string[], chunks: string}} options
+ *   `external` lists the packages to leave unbundled, and `chunks` is the name pattern for shared
+ *   chunks
  */
 export async function bundleForNode(folder, input, { plugins, external, chunks }) {
   const { build } = await import('vite')
@@ -21,7 +23,7 @@ export async function bundleForNode(folder, input, { plugins, external, chunks }
       target: 'node20',
       outDir: folder,
       emptyOutDir: true,
-      // Polyfills come before the libraries that need them.
+      // Polyfills must run before the libraries that need them.
       rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: chunks, strictExecutionOrder: true } }
     }
   })

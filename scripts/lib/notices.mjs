@@ -1,18 +1,21 @@
 // @ts-check
-/** The licences of what is bundled: their texts have to travel with the code. */
+/** Collects the licence texts of bundled packages, which must be distributed with the code. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
-/** The file that a build writes beside its code. */
+/** The file that the build writes next to the bundled code. */
 const NOTICES = 'licences.txt'
 
 /** @typedef {{name: string, version: string, licence: string, text: string}} Notice */
 
-/** @param {string} file a module @returns {string | null} the folder of the package that it belongs to; null for our own */
+/**
+ * @param {string} file the path of a module
+ * @returns {string | null} the folder of its package, or null for this project's own code
+ */
 function packageFolder(file) {
   if (!file.includes('/node_modules/')) return null
   let folder = dirname(file.replace(/^\0/, ''))
-  // Some packages have further manifests inside, which name nothing.
+  // Some packages contain nested package.json files without a name.
   while (!existsSync(join(folder, 'package.json')) || readManifest(folder).name === undefined) {
     if (folder === dirname(folder)) return null
     folder = dirname(folder)
@@ -32,7 +35,8 @@ function noticeOf(folder) {
 }
 
 /**
- * Two plugins for the two halves of a build: workers are bundled by themselves, and before the page ends.
+ * Returns two plugins, because workers are bundled separately and finish before the page. `collect`
+ * gathers the workers' licences, and `write` adds those of the main bundle and emits the file.
  * @returns {{collect: import('vite').Plugin, write: import('vite').Plugin}}
  */
 export function notices() {
@@ -61,7 +65,10 @@ export function notices() {
   }
 }
 
-/** @param {Notice[]} all @returns {string} each text once, below the packages that it holds for */
+/**
+ * @param {Notice[]} all
+ * @returns {string} each distinct licence text, below the packages that use it
+ */
 function sheet(all) {
   /** @type {Map<string, string[]>} */
   const byText = new Map()

@@ -1,21 +1,29 @@
 // @ts-check
-/** What a run of Vitest amounted to, from its JSON report: a run that broke must never count as one without failures. */
+/**
+ * Summarises test runs from their reports. A run that crashed always counts as at least one
+ * failure.
+ */
 import { relative } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 
 /**
  * @typedef {{passed: number, failed: number, skipped: number}} Count
  * @typedef {{status: string, fullName: string, failureMessages?: string[]}} TestResult
- * @typedef {{name: string, status: string, message?: string, startTime: number, endTime: number, assertionResults: TestResult[]}} FileResult
+ * @typedef {{name: string, status: string, message?: string, startTime: number, endTime: number, assertionResults: TestResult[]}}
+ *   FileResult
  */
 
-/** @param {unknown} report @returns {FileResult[]} none when the run ended before it wrote one */
+/**
+ * @param {unknown} report
+ * @returns {FileResult[]} an empty list if the run wrote no report
+ */
 const filesOf = report => /** @type {{testResults?: FileResult[]} | null} */ (report)?.testResults ?? []
 
 /**
- * @param {unknown} report the parsed JSON report, or null when the run ended before it wrote one
- * @param {boolean} exitedWell whether the process ended with 0
- * @returns {Count} one failure at least when the run did not end well: a file that cannot be loaded has no test to fail
+ * @param {unknown} report the parsed JSON report, or null if the run wrote none
+ * @param {boolean} exitedCleanly whether the exit code was 0
+ * @returns {Count} at least one failure if the run failed, even if no test did (as when a file
+ *   cannot be loaded)
  */
 export function countVitest(report, exitedWell) {
   const files = /** @type {{testResults?: FileResult[]} | null} */ (report)?.testResults
@@ -35,9 +43,9 @@ export function countVitest(report, exitedWell) {
 }
 
 /**
- * @param {string} output of a command that ends with "N passed, N failed"
- * @param {boolean} exitedWell whether the process ended with 0
- * @returns {Count} at least one failure if it exited with an error or printed no such line
+ * @param {string} output the output of a command that ends with "N passed, N failed"
+ * @param {boolean} exitedCleanly whether the exit code was 0
+ * @returns {Count} at least one failure if the command failed or printed no such line
  */
 export function countSummary(output, exitedWell) {
   const summary = [...stripVTControlCharacters(output).matchAll(/^(\d+) passed, (\d+) failed/gm)].at(-1)
@@ -57,27 +65,38 @@ export function total(counts) {
 }
 
 /**
- * @param {unknown} report @param {string} root
- * @returns {{file: string, seconds: number}[]} the slowest first
+ * @param {unknown} report
+ * @param {string} root
+ * @returns {{file: string, seconds: number}[]} all test files, slowest first
  */
 export const slowest = (report, root) =>
   filesOf(report)
     .map(({ name, startTime, endTime }) => ({ file: relative(root, name), seconds: (endTime - startTime) / 1000 }))
     .sort((a, b) => b.seconds - a.seconds)
 
-/** For a POSIX shell. @param {string} text */
+/**
+ * Quotes text for a POSIX shell.
+ * @param {string} text
+ */
 const quoted = text => `'${text.replaceAll("'", String.raw`'\''`)}'`
 
-/** Characters of a reason that are told. */
+/** Failure messages in the summary are truncated to this many characters. */
 const REASON = 300
 
-/** The first line of what went wrong, as a comment of the shell: the log itself may be long gone. @param {string | undefined} message */
+/**
+ * Formats the first line of a failure as a shell comment, because the full log may no longer be
+ * available.
+ * @param {string | undefined} message
+ */
 const reason = message => (message ? `\n  # ${message.split('\n', 1)[0]?.slice(0, REASON)}` : '')
 
 /**
- * One command for each test that failed, which runs it alone, and for each file that could not be loaded.
- * @param {unknown} report @param {string} root @param {string} command such as `npm run test:unit --`
- * @param {{wholeFiles?: boolean}} [options] `wholeFiles`: one command per file, for tests that cannot run alone
+ * Returns a command to rerun each failed test, and each file that could not be loaded.
+ * @param {unknown} report
+ * @param {string} root
+ * @param {string} command such as `npm run test:unit --`
+ * @param {{wholeFiles?: boolean}} [options] `wholeFiles` gives one command per file, for tests that
+ *   cannot run alone
  * @returns {string[]}
  */
 export const replays = (report, root, command, { wholeFiles = false } = {}) =>
@@ -86,7 +105,7 @@ export const replays = (report, root, command, { wholeFiles = false } = {}) =>
     const file = `${command} ${relative(root, name)}`
     if (failed.length === 0) return status === 'failed' ? [file + reason(message)] : []
     if (wholeFiles) return [file + failed.map(({ fullName, failureMessages }) => reason(`${fullName}: ${failureMessages?.[0] ?? ''}`)).join('')]
-    // The option takes a pattern.
+    // `-t` takes a regular expression, so the name must be escaped.
     return failed.map(
       ({ fullName, failureMessages }) => `${file} -t ${quoted(fullName.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`))}${reason(failureMessages?.[0])}`
     )

@@ -17,7 +17,7 @@ describe('countVitest', () => {
     expect(countVitest({ testResults: [file('failed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
   })
 
-  it('never calls a broken run good: no report, or an exit code without a failed test', () => {
+  it('counts a failure if the report is missing, or if the run failed without a failed test', () => {
     expect(countVitest(null, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
     expect(countVitest({}, true)).toEqual({ passed: 0, failed: 1, skipped: 0 })
     expect(countVitest({ testResults: [file('passed', 'passed')] }, false)).toEqual({ passed: 1, failed: 1, skipped: 0 })
@@ -33,7 +33,7 @@ it.each([
   expect(countSummary(output, exitedWell)).toMatchObject({ passed, failed })
 })
 
-it('total adds stage by stage', () => {
+it('sumCounts adds up the counts of all stages', () => {
   expect(
     total([
       { passed: 1, failed: 0, skipped: 2 },
@@ -42,7 +42,7 @@ it('total adds stage by stage', () => {
   ).toEqual({ passed: 4, failed: 4, skipped: 2 })
 })
 
-describe('what a run tells at its end', () => {
+describe('run summary', () => {
   const test = (fullName: string, status: string) => ({ fullName, status })
   const report = {
     testResults: [
@@ -58,7 +58,7 @@ describe('what a run tells at its end', () => {
     ]
   }
 
-  it('the slowest files first', () => {
+  it('lists the slowest files first', () => {
     expect(slowest(report, '/q')).toEqual([
       { file: 'src/b.test.ts', seconds: 8 },
       { file: 'src/a.test.ts', seconds: 2.5 },
@@ -66,18 +66,18 @@ describe('what a run tells at its end', () => {
     ])
   })
 
-  it('a command for each test that failed, with the reason, and for a file that could not be loaded', () => {
+  it('gives a replay command for each failed test, with its reason, and for each file that could not be loaded', () => {
     expect(replays(report, '/q', 'npm run test:unit --')).toEqual([
       String.raw`npm run test:unit -- src/a.test.ts -t 'R5: it'\''s \(so\) fast'` + '\n  # Error: too slow',
       'npm run test:unit -- src/b.test.ts'
     ])
   })
 
-  it('a command for the whole file if its tests cannot run alone', () => {
+  it('gives a replay command for the whole file if its tests cannot run alone', () => {
     expect(replays(report, '/q', 'run', { wholeFiles: true })).toEqual(["run src/a.test.ts\n  # R5: it's (so) fast: Error: too slow", 'run src/b.test.ts'])
   })
 
-  it('nothing of a run that wrote no report', () => {
+  it('is empty if the run wrote no report', () => {
     expect(slowest(null, '/q')).toEqual([])
     expect(replays(null, '/q', 'npm run test:unit --')).toEqual([])
   })

@@ -1,4 +1,7 @@
-/** The page that shows all pictures of a run by the state that they show, and beside them what was drawn before it was built. */
+/**
+ * Renders an HTML page that groups the screenshots by state and shows the matching design drawings
+ * next to them.
+ */
 import { pathToFileURL } from 'node:url'
 
 const escaped = (text: string): string => text.replace(/[&<>"]/g, character => `&#${character.codePointAt(0)!};`)
@@ -6,12 +9,14 @@ const picture = (address: string, name: string): string =>
   `<a href="${escaped(address)}"><img src="${escaped(address)}" alt="${escaped(name)}" title="${escaped(name)}" height="400"></a>`
 const stateOf = (file: string): string => file.replace(/-(phone-)?(dark|light)\.png$/, '')
 const nameOf = (path: string): string => path.split(/[\\/]/).at(-1)!
-/** `why` of `why-won` and of `why-phone.png`. */
+/** Returns the first word of a name, such as `why` for `why-won` and `why-phone.png`. */
 const subjectOf = (name: string): string => name.split(/[-.]/)[0]!
 
 /**
- * @param taken names of files beside the page, such as `room-phone-dark.png`
- * @param drawings paths; each stands beside the states whose names begin with the same word, or at the end
+ * @param taken the names of screenshots in the same folder as the page, such as
+ *   `room-phone-dark.png`
+ * @param drawings paths of drawings; each appears next to the states that start with the same word,
+ *   or else at the end
  */
 export function overview(taken: readonly string[], drawings: readonly string[]): string {
   const states = [...new Set(taken.map(stateOf))]

@@ -1,32 +1,40 @@
 // @ts-check
 /**
- * Limits for machines of any speed. A limit is written down as what is ample on a quiet machine with two cores, and `patience` makes it
- * longer where a short piece of work takes longer: because the processor is slow, or because others use it, too. So a slow machine does
- * all that a quick one does, and what hangs still ends.
+ * Scales test timeouts to the speed of the machine. Timeouts are written for an idle two-core
+ * reference machine, and `scaledTimeout` extends them when a short benchmark shows that this
+ * machine is slower or busier. Slow machines can then pass every test, and a test that hangs still
+ * ends.
  */
 
-/** Steps of the piece of work that is timed. */
+/** The number of iterations in the benchmark. */
 const STEPS = 40_000_000
-/** What they take on that quiet machine, ms. */
+/** How long the benchmark takes on the reference machine. */
 const QUIET_MS = 50
-/** Beyond this the machine is of no use, and a hanging test must end on the same day. */
+/**
+ * Caps the slowdown, so that a hanging test ends in reasonable time even on a very slow machine.
+ */
 const MOST = 30
-/** `npm test` keeps each core busy with more than one thing: a test gets its share of one. */
+/** `npm test` runs several processes per core, so each test gets only a share of one. */
 const COMPANY = 3
 
-/** @returns {number} how many times as long this machine takes now, from 1 to MOST */
+/**
+ * @returns {number} how many times slower this machine currently is than the reference, from 1 to
+ *   MAX_SLOWDOWN
+ */
 function measure() {
   const started = performance.now()
   let value = 1
-  // Whole numbers of 32 bits throughout: with a sum in between, some runs take it for floating point and need five times as long.
+  // Use only 32-bit integer operations. With an addition, the engine sometimes switches to floating
+  // point and takes five times as long.
   for (let step = 0; step < STEPS; step++) value = Math.imul(value ^ step, 31)
-  // The value must be of use, or a compiler may leave out the work.
+  // Using the value stops the compiler from optimising the loop away.
   const took = performance.now() - started + (value === 0.5 ? 1 : 0)
   return Math.min(MOST, Math.max(1, took / QUIET_MS))
 }
 
 /**
- * Measured once in a run: processes that are started from here on find it in their environment.
+ * Returns the slowdown factor. It is measured once per run, and child processes inherit it through
+ * the environment.
  * @returns {number}
  */
 export function pace() {
@@ -34,5 +42,8 @@ export function pace() {
   return Number(process.env.QUORUMBLE_PACE)
 }
 
-/** @param {number} ms ample on a quiet machine with two cores @returns {number} ample on this one, ms */
+/**
+ * @param {number} ms a generous timeout for the reference machine
+ * @returns {number} the equivalent timeout for this machine
+ */
 export const patience = ms => Math.ceil(ms * pace() * COMPANY)

@@ -3,7 +3,7 @@ import { pace, patience } from './pace.mjs'
 
 afterEach(() => vi.unstubAllEnvs())
 
-it('measures the machine when nobody has, never makes a limit shorter, and hands the result on', () => {
+it('measures the slowdown if it is not set, stores it in the environment, and never shortens a timeout', () => {
   vi.stubEnv('QUORUMBLE_PACE', undefined)
   const measured = pace()
   expect(measured).toBeGreaterThanOrEqual(1)
@@ -11,7 +11,7 @@ it('measures the machine when nobody has, never makes a limit shorter, and hands
   expect(patience(1000)).toBeGreaterThanOrEqual(1000)
 })
 
-it('limits are longer by what the machine is slower, and by what runs beside a test', () => {
+it('multiplies a timeout by the slowdown and the contention factor', () => {
   vi.stubEnv('QUORUMBLE_PACE', '2.5')
   expect(patience(1001)).toBe(7508)
 })

@@ -1,20 +1,22 @@
 // @ts-check
-/** The page, built when it is older than what it is made of. */
+/** Builds the page if it is older than its sources. */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { isStale } from './freshness.mjs'
 import { root, tool } from './stages.mjs'
 
-/** Everything that the page is made of. */
 const SOURCES = ['src', 'workers', 'public', 'index.html', 'vite.config.ts', 'package.json', 'package-lock.json']
 
-/** @param {string} command what to run again after an error; the process ends when there is one */
+/**
+ * Exits the process if the build fails.
+ * @param {string} command the command that the error message asks the user to rerun
+ */
 export function ensurePage(command) {
   const sources = SOURCES.map(name => join(root, name))
   if (!isStale(join(root, 'dist', 'index.html'), sources)) return
   console.log('Building the page …')
   const [file = '', ...options] = tool('vite')
-  // What is built is what users get, whoever asks for it: a test runner has an environment of its own.
+  // Always build for production, even when called from a test runner that sets its own NODE_ENV.
   const env = { ...process.env, NODE_ENV: 'production' }
   const { status } = spawnSync(file, [...options, 'build', '--logLevel', 'warn'], { cwd: root, stdio: 'inherit', env })
   if (status === 0) return

@@ -1,7 +1,13 @@
-/** The tagged hash written out with Node's own hash, so that golden vectors do not only agree with the code that made them. */
+/**
+ * An independent implementation of the tagged hash on Node's crypto module, so that golden vectors
+ * are not checked only against the code that generated them.
+ */
 import { createHash } from 'node:crypto'
 
-/** @param parts bytes, or their hex digits @returns hex */
+/**
+ * @param parts buffers or hex strings
+ * @returns the hash in hex
+ */
 export function tagged(tag: string, ...parts: (string | Buffer)[]): string {
   const hash = createHash('sha256').update(Buffer.of(tag.length)).update(tag)
   for (const part of parts) hash.update(typeof part === 'string' ? Buffer.from(part, 'hex') : part)

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The programs that specs and tests of documents start, each read from a few files instead of two thousand: a server is up after a quarter of the processor
- * time that Node needs for the same sources one by one.
+ * Bundles the programs that end-to-end and documentation tests start. A bundled server loads a few
+ * files instead of two thousand, and starts in a quarter of the CPU time.
  */
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -23,11 +23,14 @@ const ENTRIES = {
 
 /** @typedef {keyof typeof ENTRIES} Program */
 
-/** Everything that programs are made of. */
+/** The programs are rebuilt when any of these changes. */
 const SOURCES = ['src', 'headless', 'scripts', 'package-lock.json']
 const folder = join(root, '.cache', 'programs')
 
-/** Files find what lies beside them by their own address: it stays that of the source. */
+/**
+ * Replaces `import.meta.url` with the URL of the source file, so that relative paths still resolve
+ * in the bundle.
+ */
 const OWN_ADDRESSES = {
   name: 'own-addresses',
   /** @param {string} code @param {string} id */
@@ -52,12 +55,15 @@ async function prepare() {
     await buildPrograms()
 }
 
-/** Builds the page and the programs if they are older than their sources; once in a process. */
+/**
+ * Builds the page and the programs if they are older than their sources. The check runs once per
+ * process.
+ */
 export const ensureBuilt = () => (ready ??= prepare())
 
 /**
  * @param {Program} name
- * @returns {Promise<string>} the file that Node runs
+ * @returns {Promise<string>} the path of the bundled program
  */
 export async function programFile(name) {
   await ensureBuilt()

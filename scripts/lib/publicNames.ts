@@ -34,7 +34,10 @@ function descendants(node: ts.Node): ts.Node[] {
   return all
 }
 
-/** Templates have `{}` for each substitution. Sentences are left out: their wording may change. */
+/**
+ * Returns the string literals among the nodes, with `{}` for each template substitution. Strings
+ * with spaces are skipped, because their wording may change.
+ */
 function stringsIn(nodes: readonly ts.Node[]): string[] {
   const texts = nodes.flatMap(node => {
     if (ts.isTemplateExpression(node)) return [node.head, ...node.templateSpans.map(span => span.literal)].map(part => part.text).join('{}')

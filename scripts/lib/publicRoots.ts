@@ -1,6 +1,6 @@
 /**
- * Where stored and public names are declared. Update the path or the declaration name when code
- * moves. Category and label keys appear in vectors/publicNames.json and must stay as they are.
+ * Lists where stored and public names are declared. Update the path or the declaration name when
+ * code moves. Category and label keys appear in vectors/publicNames.json and must not change.
  */
 
 /**
@@ -18,9 +18,12 @@ export type Root =
   | readonly [kind: 'data' | 'api' | 'values' | 'objects' | 'strings', file: string, declaration: string]
   | readonly [kind: 'json' | 'ssz' | 'flags' | 'exports', file: string]
 
-/** Searched for hash tags, environment variables and names that contain the product's name. */
+/**
+ * The folders to search for hash tags, environment variables and names that contain the product's
+ * name.
+ */
 export const SOURCE_FOLDERS = ['src', 'headless', 'workers']
-/** Its first argument is a hash tag. */
+/** The function whose first argument is a hash tag. */
 export const TAGGED_HASH_FUNCTION = 'taggedHash'
 /** Run files store a mutant by name, so the fields of the object are internal. */
 export const OPAQUE_FIELDS = ['mutant']

@@ -1,5 +1,8 @@
 // @ts-check
-/** Makes a fresh clone ready to run, and leaves a ready one alone. Needs no package to be loaded. */
+/**
+ * Checks the Node version and installs dependencies if needed. This module can be loaded before any
+ * packages are installed.
+ */
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,20 +10,25 @@ import { fileURLToPath } from 'node:url'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** Where the build tools run, as `engines` in package.json says, too: they load modules in a way that Node 21 has never learnt, and 22 only with this version. */
+/**
+ * The minimum minor version for each supported major version up to 22, matching `engines` in
+ * package.json. The build tools load modules in a way that Node 21 and early releases of 22 do not
+ * support.
+ */
 const OLDEST_NODE = new Map([
   [20, 19],
   [22, 12]
 ])
 
 /**
- * @typedef {{version?: string, resolved?: string, optional?: boolean, devOptional?: boolean, peer?: boolean, link?: boolean}} LockedPackage
+ * @typedef {{version?: string, resolved?: string, optional?: boolean, devOptional?: boolean, peer?: boolean, link?: boolean}}
+ *   LockedPackage
  * @typedef {Record<string, LockedPackage>} LockedPackages
  */
 
 /**
- * @param {string} version as in `process.versions.node`
- * @returns {string | null} what to tell a person whose Node does not do
+ * @param {string} version in the format of `process.versions.node`
+ * @returns {string | null} an error message, or null if the version is supported
  */
 export function nodeComplaint(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number)
@@ -31,17 +39,20 @@ export function nodeComplaint(version) {
 }
 
 /**
- * Compares what is installed with the lock file, package by package: times of files say nothing after a checkout or a copy.
- * @param {LockedPackages | null} wanted `packages` of package-lock.json; null without one
- * @param {LockedPackages | null} installed `packages` of the list that npm keeps inside node_modules; null without one
- * @returns {boolean} whether nothing needs to be installed
+ * Compares the installed packages with the lock file. File times are not used, because a checkout
+ * or a copy resets them.
+ * @param {LockedPackages | null} wanted `packages` of package-lock.json, or null if that file is
+ *   missing
+ * @param {LockedPackages | null} installed `packages` of npm's lock file inside node_modules, or
+ *   null if that file is missing
+ * @returns {boolean} true if nothing needs to be installed
  */
 export function isInstalled(wanted, installed) {
   if (installed === null) return false
   return Object.entries(wanted ?? {}).every(([path, entry]) => {
     if (path === '') return true
     const present = installed[path]
-    // Packages for other systems are listed, and rightly absent.
+    // The lock file also lists packages for other platforms, which are not installed.
     if (!present) return Boolean(entry.optional || entry.devOptional || entry.peer)
     return present.version === entry.version && present.resolved === entry.resolved
   })
@@ -58,15 +69,18 @@ function readPackages(file) {
   }
 }
 
-/** Ends the process with one sentence. @param {string} sentence @returns {never} */
+/**
+ * @param {string} message
+ * @returns {never}
+ */
 function giveUp(sentence) {
   console.error(sentence)
   process.exit(1)
 }
 
 /**
- * Installs the packages of package-lock.json when they are not there, or others are. Ends the process with a sentence when that fails, or
- * when Node is too old.
+ * Installs the packages in package-lock.json unless the same versions are already present. Exits
+ * with an error message if the installation fails or Node is too old.
  */
 export async function ensureInstalled() {
   const complaint = nodeComplaint(process.versions.node)
@@ -76,7 +90,8 @@ export async function ensureInstalled() {
   const command = existsSync(lock) ? 'ci' : 'install'
   console.log(`Installing the packages (npm ${command}) …`)
   const [file = '', ...prefix] = npm()
-  // Tests and the build need the development packages, whatever NODE_ENV says; what packages would run at their installation, none of them needs.
+  // The tests and the build need the dev dependencies regardless of NODE_ENV. No package needs its
+  // install scripts.
   const result = spawnSync(file, [...prefix, command, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], {
     cwd: root,
     stdio: 'inherit',
@@ -89,7 +104,10 @@ export async function ensureInstalled() {
     )
 }
 
-/** The npm that runs this script, else the one on the path. @returns {string[]} */
+/**
+ * Returns the command for the npm that started this script, or else for the npm on the PATH.
+ * @returns {string[]}
+ */
 function npm() {
   const running = process.env.npm_execpath
   return running?.endsWith('.js') && /npm-cli\.js$/.test(running) ? [process.execPath, running] : ['npm']

@@ -5,16 +5,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { isStale } from './freshness.mjs'
 import { isInstalled, nodeComplaint } from './setup.mjs'
 
-describe('nodeComplaint', () => {
-  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('has nothing against Node %s', version => expect(nodeComplaint(version)).toBeNull())
-  it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])('tells what to do about Node %s', version => {
+describe('nodeVersionError', () => {
+  it.each(['20.19.0', '20.20.2', '22.12.0', '23.0.0', '24.1.0'])('accepts Node %s', version => expect(nodeComplaint(version)).toBeNull())
+  it.each(['20.18.9', '18.20.0', '4.0.0', '21.7.3', '22.0.0', '22.11.0'])('rejects Node %s with upgrade instructions', version => {
     expect(nodeComplaint(version)).toMatch(/20\.19.*nodejs\.org/)
   })
 })
 
 describe('isInstalled', () => {
   const wanted = { '': {}, 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '1.0.0', optional: true } }
-  it('holds when every package is there in its version', () => {
+  it('returns true when every required package is installed in the locked version', () => {
     expect(isInstalled(wanted, { 'node_modules/a': { version: '1.0.0', resolved: 'r' } })).toBe(true)
     expect(isInstalled(null, {})).toBe(true)
   })
@@ -24,7 +24,7 @@ describe('isInstalled', () => {
     ['a package has another version', { 'node_modules/a': { version: '1.0.1', resolved: 'r' } }],
     ['a package came from elsewhere', { 'node_modules/a': { version: '1.0.0', resolved: 'fork' } }],
     ['an optional package has another version', { 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '0.9.0' } }]
-  ])('does not when %s', (_, installed) => {
+  ])('returns false when %s', (_, installed) => {
     expect(isInstalled(wanted, installed)).toBe(false)
   })
 })
@@ -44,7 +44,7 @@ describe('isStale', () => {
   afterEach(() => rm(root, { recursive: true, force: true }))
   const settle = (seconds: number): Promise<unknown> => Promise.all(['src', 'src/deep'].map(name => utimes(join(root, name), seconds, seconds)))
 
-  it('holds without a build, and when a source is newer, however deep', async () => {
+  it('returns true if the target is missing or a nested source is newer', async () => {
     const [target, source] = [await touch('index.html', 2000), await touch('src/deep/a.ts', 1000)]
     await settle(1000)
     expect(isStale(join(root, 'none'), [join(root, 'src')])).toBe(true)
@@ -53,7 +53,7 @@ describe('isStale', () => {
     expect(isStale(target, [join(root, 'src')])).toBe(true)
   })
 
-  it('notices a removed file, and overlooks tests', async () => {
+  it('detects a deleted file and ignores test files', async () => {
     const target = await touch('index.html', 2000)
     await touch('src/deep/a.test.ts', 3000)
     await settle(1000)

@@ -1,12 +1,12 @@
 // @ts-check
 /**
- * Builds each worker as one file, for two reasons. WebKit evaluates a module worker's entry a second
- * time when another chunk imports it, which starts a second node and keeps the user from joining.
- * And a node that has started needs nothing more from a server that may be gone or upgraded.
+ * Builds each worker as one file, for two reasons. First, WebKit evaluates a module worker's entry
+ * again when another chunk imports it, which starts a second node and stops the user from joining.
+ * Second, a running node then needs nothing more from a server that may be offline or upgraded.
  */
 
 /**
- * Turns code splitting off, and fails the build if a worker still has a chunk beside its entry.
+ * Turns code splitting off, and fails the build if a worker still has a chunk other than its entry.
  * @returns {import('vite').Plugin}
  */
 export function singleFileWorker() {

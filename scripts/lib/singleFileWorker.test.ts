@@ -5,7 +5,7 @@ import { build } from 'vite'
 import { expect, it, onTestFinished } from 'vitest'
 import { singleFileWorker } from './singleFileWorker.mjs'
 
-/** Builds a page whose worker shares a module with a chunk that it loads later. */
+/** Builds a page whose worker shares a module with a lazily loaded chunk. */
 function buildWorker(plugin) {
   const root = mkdtempSync(join(tmpdir(), 'quorumble-worker-'))
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))

@@ -2,7 +2,7 @@
 /** Finds or installs the programs that `npm run model` needs. */
 import { installOnDebian, which } from './systemPackages.mjs'
 
-/** spin preprocesses a model with gcc, and generates a C program that searches it. */
+/** spin needs gcc to preprocess a model and to compile the verifier that it generates. */
 const isInstalled = () => ['spin', 'gcc'].every(command => which([command]) !== undefined)
 
 /** @returns {string | null} installation instructions if a program is still missing */

@@ -1,23 +1,24 @@
 // @ts-check
-/** Runs the tools of this repository, each in its own process group, and tells how they ended. */
+/** Runs the repository's tools, each in its own process group, and reports their results. */
 import { spawn } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The repository's top folder. */
+/** The repository root. */
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
-/** A stage that was told to end gets this long before it is killed. */
+/** How long a command has to exit after SIGTERM before it receives SIGKILL. */
 const GRACE_MS = 5_000
 
 const require = createRequire(import.meta.url)
 
 /**
- * The command that runs a package's program with this very Node, without a shell or npx in between.
- * @param {string} pkg name of the package
- * @param {string} [program] name of its program, when it differs from the package's
+ * Returns the command that runs a package's executable with the current Node binary, without a
+ * shell or npx.
+ * @param {string} pkg the name of the package
+ * @param {string} [program] the name of the executable, if it differs from the package name
  * @returns {string[]}
  */
 export function tool(pkg, program = pkg) {
@@ -42,24 +43,24 @@ function readManifest(folder) {
 }
 
 /**
- * @typedef {object} Ending
+ * @typedef {object} CommandResult
  * @property {boolean} ok
  * @property {number} seconds
  * @property {boolean} timedOut
- * @property {string} output what it has printed, both streams together
+ * @property {string} output stdout and stderr combined
  */
 
 /**
- * Runs one command in the repository's top folder.
+ * Runs a command in the repository root, and kills its whole process group if it times out.
  * @param {string[]} command
- * @param {{timeoutMs: number, env?: Record<string, string>, live?: boolean}} options after the timeout the whole process group is ended;
- *   `live`: its output is shown as it comes, for what runs alone
+ * @param {{timeoutMs: number, env?: Record<string, string>, live?: boolean}} options `live` streams
+ *   the output, which suits a command that runs alone
  * @returns {Promise<Ending>}
  */
 export function runCommand(command, { timeoutMs, env = {}, live = false }) {
   const [file = '', ...args] = command
   const started = performance.now()
-  // Tools do without colours where they write into a pipe.
+  // Tools turn colours off when they write to a pipe, so force them on for a terminal.
   const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {}
   return new Promise(resolve => {
     const child = spawn(file, args, { cwd: root, env: { ...process.env, ...colours, ...env }, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
@@ -75,7 +76,7 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
       try {
         if (child.pid !== undefined) process.kill(-child.pid, signal)
       } catch {
-        // The group has ended already.
+        // The process group has already exited.
       }
     }
     let timedOut = false
@@ -104,10 +105,10 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
       settle(false)
     })
     child.once('exit', code => {
-      // What a stage leaves behind must not disturb the next one.
+      // Kill any leftover processes, so that they cannot disturb the next command.
       signalGroup('SIGKILL')
       const end = () => settle(code === 0 && !timedOut)
-      // A process that has left the group may hold the pipes for ever.
+      // A process that has left the group could keep the pipes open indefinitely.
       clearTimeout(lastWord)
       lastWord = setTimeout(end, GRACE_MS)
       child.once('close', end)
@@ -116,7 +117,8 @@ export function runCommand(command, { timeoutMs, env = {}, live = false }) {
 }
 
 /**
- * Runs jobs one after another until none is left. Called several times with one list, it does as many of them side by side.
+ * Runs jobs from a shared queue until it is empty. Calling it N times with the same array runs N
+ * jobs concurrently.
  * @param {(() => Promise<void>)[]} jobs
  */
 export async function workOff(jobs) {
@@ -124,7 +126,7 @@ export async function workOff(jobs) {
 }
 
 /**
- * One line per stage: name, outcome, seconds, remark.
+ * Prints one line per result, with its name, outcome, duration and remark.
  * @param {{name: string, ok: boolean, seconds: number, remark?: string}[]} results
  */
 export function printTable(results) {

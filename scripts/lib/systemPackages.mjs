@@ -4,7 +4,10 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
-/** @param {string[]} commands @returns {string | undefined} the path of the first one on the PATH */
+/**
+ * @param {string[]} commands
+ * @returns {string | undefined} the path of the first one on the PATH
+ */
 export function which(commands) {
   const folders = (process.env.PATH ?? '').split(delimiter)
   return commands.flatMap(command => folders.map(folder => join(folder, command))).find(path => existsSync(path))

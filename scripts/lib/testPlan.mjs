@@ -18,8 +18,10 @@ const FAMILIES = ['chaos', 'midnight', 'spacetime', 'vision']
 const OTHER_MODES = ['midnight --mode vrf', 'midnight --mode firstToQuorum', 'midnight --mode leader', 'vision --mode adaptive']
 
 /**
- * The fixed validator set: ten virtual minutes per seed, with one Byzantine node.
- * @param {string} name @param {string} options @param {number} seeds
+ * Describes a run with a fixed validator set, one Byzantine node and ten virtual minutes per seed.
+ * @param {string} name
+ * @param {string} options
+ * @param {number} seeds
  * @returns {Simulation}
  */
 const slice = (name, options, seeds) => ({ name, script: 'sim', options: `--mix fixed ${options} --byzantine 1 --seeds ${seeds} --seed-start 1` })
@@ -35,7 +37,7 @@ const ALL_SIMULATIONS = [
   { name: 'room mix', script: 'sim', options: '--mix room --minutes 4 --seeds 3 --seed-start 1' },
   ...eachFamily(4),
   ...FAMILIES.map(family => slice(`${family}, 10 s blocks`, `--family ${family} --nodes 4 --interval 10`, 4)),
-  // Seven nodes leave room for an honest node to lose its disk.
+  // With seven nodes, the run can also tolerate an honest node that loses its storage.
   ...FAMILIES.map(family => slice(`${family}, seven nodes`, `--family ${family} --nodes 7`, 2)),
   ...OTHER_MODES.map(mode => slice(mode.replace(' --mode ', ':'), `--family ${mode} --nodes 4`, 3))
 ]

@@ -54,7 +54,7 @@ it('the quick run simulates every family', () => {
   expect(QUICK_PLAN.simulations.map(({ name }) => name).toSorted()).toEqual(families.toSorted())
 })
 
-it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])('"%s" is not a shard', text => {
+it.each(['', '3', '0/8', '9/8', '1/0', '-1/8', '1.5/8', '3/8/2', 'a/b'])('rejects the invalid shard "%s"', text => {
   expect(() => parseShard(text)).toThrow(/--shard must be INDEX\/COUNT/)
 })
 
@@ -65,7 +65,7 @@ describe('sampleOf', () => {
     ['quick', [1, 2]],
     ['all', [1, 2, 3]],
     [undefined, [1, 2, 3]]
-  ])('with QUORUMBLE_TESTS=%s takes %j', (tier, expected) => {
+  ])('with QUORUMBLE_TESTS=%s returns %j', (tier, expected) => {
     vi.stubEnv('QUORUMBLE_TESTS', tier)
     expect(sampleOf([1, 2, 3], 2)).toEqual(expected)
   })

@@ -13,9 +13,10 @@ const candidate = (n: number, type: PersonalityType, change: Partial<Candidate> 
   ...change
 })
 
-describe('P062, D-02: compatibility', () => {
-  it('is 1000 less the mean difference of the five traits', () => {
-    // memetic 500/1000/500/500/300, emotional 500/600/700/600/100: 0 + 400 + 200 + 100 + 200 = 900.
+describe('compatibility', () => {
+  it('is 1000 minus the mean difference between the five traits', () => {
+    // The traits are 500/1000/500/500/300 (memetic) and 500/600/700/600/100 (emotional), so the
+    // differences sum to 0 + 400 + 200 + 100 + 200 = 900.
     expect(compatibility(personalityOf('memetic'), personalityOf('emotional'))).toBe(820)
     for (const one of PERSONALITIES.filter(({ type }) => type !== 'chaotic')) {
       expect(compatibility(one, one)).toBe(1000)
@@ -30,13 +31,13 @@ describe('P062, D-02: compatibility', () => {
     ['dramatic', 900],
     ['greedy', 500],
     ['rational', 500]
-  ] as const)('the chaotic see the %s by kind: %i', (type, milli) => {
+  ] as const)('ignores traits when a chaotic agent rates a %s agent, and returns %i', (type, milli) => {
     expect(compatibility(personalityOf('chaotic'), personalityOf(type))).toBe(milli)
   })
 })
 
-describe('P063, P064: suggestions', () => {
-  it('leave out those below the threshold of influence, allies, and those with an offer', () => {
+describe('suggestAllies', () => {
+  it('excludes candidates with too little influence or an existing alliance or offer', () => {
     const found = suggestAllies(
       personalityOf('neutral'),
       [
@@ -49,7 +50,7 @@ describe('P063, P064: suggestions', () => {
     expect(found.map(each => each.candidate.publicKey)).toEqual([key(1)])
   })
 
-  it('come by compatibility times influence, equal ones by key, and not too many', () => {
+  it('sorts by compatibility times influence, breaks ties by key and limits the list', () => {
     const many = Array.from({ length: 20 }, (_, i) => candidate(20 - i, 'neutral', { influence: 300 + 10 * Math.floor(i / 2) }))
     const found = suggestAllies(personalityOf('neutral'), many, 1000)
     expect(found).toHaveLength(SUGGESTIONS)
@@ -60,15 +61,15 @@ describe('P063, P064: suggestions', () => {
   })
 })
 
-describe('P066–P068: terms', () => {
-  it('last an hour, at the pace of the room, and never longer than the chain allows', () => {
+describe('termsFor', () => {
+  it('converts one hour to blocks and caps the duration at the chain\'s limit', () => {
     expect(termsFor(personalityOf('lawful'), 10_000).durationBlocks).toBe(360)
     expect(termsFor(personalityOf('lawful'), 1000).durationBlocks).toBe(3600)
     expect(termsFor(personalityOf('lawful'), 100).durationBlocks).toBe(10_000)
     expect(termsFor(personalityOf('lawful'), 86_400_000).durationBlocks).toBe(1)
   })
 
-  it('differ by the target', () => {
+  it('tailors the terms to the candidate\'s personality', () => {
     const all = PERSONALITIES.map(personality => JSON.stringify(termsFor(personality, 1000)))
     expect(new Set(all).size).toBeGreaterThanOrEqual(7)
     expect(termsFor(personalityOf('greedy'), 1000).rewardShare).toBeGreaterThan(0)

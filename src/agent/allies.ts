@@ -1,27 +1,30 @@
 /**
- * Whom an agent would ally with, and on which terms. Pure: it sees what the chain says of the others and returns suggestions; a person, or the agent's configuration, decides what
- * becomes of them.
+ * Suggests allies for an agent, and the terms to offer them, from on-chain data. The functions are
+ * pure: the user or the agent's configuration decides whether to act on a suggestion.
  */
 import type { Personality } from '../core/taste/personalities'
 
-/** What the chaotic see in others is no matter of traits. */
+/**
+ * A chaotic agent ignores traits and rates other agents by personality type, in permille. Types
+ * that are not listed get the default.
+ */
 const CHAOTIC_VIEW: Partial<Record<Personality['type'], number>> = { chaotic: 800, lawful: 300, memetic: 700, dramatic: 900 }
 const CHAOTIC_REST = 500
-/** Compatibility above which an agent would propose, and accept. */
+/** The compatibility, in permille, above which an agent proposes or accepts an alliance. */
 export const PROPOSE_ABOVE = 700
 export const ACCEPT_ABOVE = 600
-/** Influence below which nobody is suggested. */
+/** Agents with less influence than this, in permille, are never suggested. */
 export const LEAST_INFLUENCE = 200
-/** Suggestions at once: what a person reads. */
+/** Keeps the list of suggestions short enough for the user to read. */
 export const SUGGESTIONS = 6
 const DEFAULT_DURATION_MS = 3_600_000
-/** Bounds of the terms, milli, and of the duration, blocks. */
+/** Upper limits on the meme boost and the duration in suggested terms. */
 const MOST_MEME_BOOST = 200
 const MOST_DURATION_BLOCKS = 10_000
-/** What the greedy are offered of the rewards, milli. */
+/** The share of rewards that is offered to a greedy agent. */
 const GREEDY_SHARE = 100
 
-/** Milli: how well the other suits who looks. */
+/** Returns how well `other` suits `viewer` as an ally, in permille. */
 export function compatibility(viewer: Personality, other: Personality): number {
   if (viewer.type === 'chaotic') return CHAOTIC_VIEW[other.type] ?? CHAOTIC_REST
   const names = ['chaos', 'meme', 'alliance', 'drama', 'reason'] as const
@@ -30,11 +33,11 @@ export function compatibility(viewer: Personality, other: Personality): number {
 }
 
 export interface Candidate {
-  /** Hex. */
+  /** Hex-encoded public key. */
   readonly publicKey: string
   readonly personality: Personality
   readonly influence: number
-  /** An alliance or an offer with it is under way. */
+  /** True if an alliance or an open offer with this candidate already exists. */
   readonly taken: boolean
 }
 
@@ -47,7 +50,10 @@ export interface Terms {
   readonly breakPenalty: number
 }
 
-/** An hour, and what this very target cares for. Who goes by reason, and who loves alliances, binds itself harder. */
+/**
+ * Returns the terms of a one-hour alliance, tailored to the candidate's personality. Higher
+ * `alliance` and `reason` traits raise the penalty for breaking the alliance.
+ */
 export function termsFor({ type, traits }: Personality, blockIntervalMs: number): Terms {
   return {
     durationBlocks: Math.min(MOST_DURATION_BLOCKS, Math.max(1, Math.ceil(DEFAULT_DURATION_MS / blockIntervalMs))),
@@ -62,12 +68,12 @@ export function termsFor({ type, traits }: Personality, blockIntervalMs: number)
 export interface Suggestion {
   readonly candidate: Candidate
   readonly compatibility: number
-  /** Compatibility × influence, milli. */
+  /** Compatibility × influence, in permille. */
   readonly score: number
   readonly terms: Terms
 }
 
-/** The best first; of equal ones the lower key. */
+/** Returns the best candidates by descending score. Ties go to the lower public key. */
 export function suggestAllies(self: Personality, candidates: readonly Candidate[], blockIntervalMs: number): Suggestion[] {
   return candidates
     .filter(({ influence, taken }) => !taken && influence >= LEAST_INFLUENCE)

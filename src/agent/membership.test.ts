@@ -7,7 +7,7 @@ import { agentRecord } from '../core/testing/agents'
 const record = agentRecord(new Uint8Array(32), { nonce: 1, registeredAt: 1, lastHeartbeat: 10 })
 const view: MembershipView = { record, height: 11, heartbeatTtl: 15, producersAsk: false, pending: () => false, leaving: false }
 
-describe('what an agent does to stay a member', () => {
+describe('membershipIntent', () => {
   it.each<[string, Partial<MembershipView>, string | null]>([
     ['unknown to the chain: register', { record: null }, 'register'],
     ['already registering', { record: null, pending: kind => kind === 'register' }, null],
@@ -29,7 +29,7 @@ describe('what an agent does to stay a member', () => {
     expect(membershipIntent({ ...view, ...change })).toBe(expected)
   })
 
-  it('two of three heartbeats may get lost within one lifetime, for every lifetime that has room for three', () => {
+  it('fits three heartbeats into every TTL of at least three blocks', () => {
     for (let ttl = 1; ttl < 200; ttl++) {
       expect(heartbeatEvery(ttl)).toBeGreaterThanOrEqual(1)
       if (ttl >= 3) expect(3 * heartbeatEvery(ttl)).toBeLessThanOrEqual(ttl)

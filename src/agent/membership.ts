@@ -1,28 +1,28 @@
 /**
- * What an agent does to become and stay a member: register, then tell the chain now and then that it is alive. Pure; the node submits what
- * comes back.
+ * Decides which transaction an agent must send to become or remain a member: first a registration,
+ * then periodic heartbeats. The functions are pure, and the node submits the result.
  */
 import { AGENT_INVITED, AGENT_LEFT, AGENT_PENALISED } from '../core/schema'
 import type { AgentRecord } from '../core/schema'
 
 export interface MembershipView {
-  /** The agent's own record on the chain, null before registration. */
+  /** The agent's on-chain record, or null before registration. */
   record: AgentRecord | null
-  /** Height the next block will have. */
+  /** The height of the next block. */
   height: number
-  /** Blocks without a heartbeat after which the agent is not counted any more. */
+  /** The number of blocks without a heartbeat after which the agent no longer counts as present. */
   heartbeatTtl: number
-  /** The family in force ranks only those who ask. */
+  /** True if the current family ranks only agents that have asked to be proposers. */
   producersAsk: boolean
-  /** Is an own transaction of this kind waiting already? */
+  /** Returns true if the agent already has a pending transaction of this kind. */
   pending: (kind: 'register' | 'heartbeat' | 'produce') => boolean
-  /** The person has asked to leave: do nothing until they return. */
+  /** True if the user has asked to leave. The agent sends nothing until the user rejoins. */
   leaving: boolean
 }
 
 export type MembershipIntent = 'register' | 'heartbeat' | 'produce' | null
 
-/** Three heartbeats fit into one lifetime, so that two may get lost. */
+/** Fits three heartbeats into one TTL, so that two of them can be lost. */
 export function heartbeatEvery(heartbeatTtl: number): number {
   return Math.max(1, Math.floor(heartbeatTtl / 3))
 }
@@ -31,7 +31,9 @@ export function membershipIntent({ record, height, heartbeatTtl, producersAsk, p
   if (leaving) return null
   if (record === null) return pending('register') ? null : 'register'
   if (record.status === AGENT_PENALISED) return null
-  // A heartbeat seats who was invited, and brings back who has left. Who is away or under repair stays so, and is heard from as often as everybody.
+  // A heartbeat activates an agent that was invited or has left, so it is due immediately. An agent
+  // that is inactive or in maintenance keeps that status and sends heartbeats at the normal
+  // interval.
   const due = record.status === AGENT_INVITED || record.status === AGENT_LEFT || record.lastHeartbeat + heartbeatEvery(heartbeatTtl) <= height
   if (due && !pending('heartbeat')) return 'heartbeat'
   return producersAsk && record.producer === 0 && !pending('produce') ? 'produce' : null

@@ -9,8 +9,8 @@ const record = agentRecord(new Uint8Array(32).fill(1), { nonce: 1, registeredAt:
 const plot = { owner: record.publicKey, seed: plotSeedAt(0), leaves: 256, leafFunction: 1, root: new Uint8Array(32), registeredAt: 5 }
 const view: PlottingView = { spaceCounts: true, record, own: () => [], counts: () => true, pending: () => false, leaving: false }
 
-describe('S001, S022: a node without a plot gets one where space decides', () => {
-  it('asks for one small plot, always the same', () => {
+describe('plotIntent', () => {
+  it('requests the same small plot on every call', () => {
     expect(plotIntent(view)).toEqual({ seed: new Uint8Array(32), leaves: AUTO_PLOT_LEAVES })
     expect(plotIntent(view)).toEqual(plotIntent(view))
   })
@@ -23,18 +23,18 @@ describe('S001, S022: a node without a plot gets one where space decides', () =>
     ['is leaving', { leaving: true }],
     ['one is on its way', { pending: () => true }],
     ['has one', { own: () => [plot] }]
-  ])('not when: %s', (_, change) => {
+  ])('requests no plot when %s', (_, change) => {
     expect(plotIntent({ ...view, ...change })).toBeNull()
   })
 
-  it('makes another one where the room goes by what the one of older rules cannot show', () => {
+  it('requests a new plot when the existing one does not count under the current rules', () => {
     expect(plotIntent({ ...view, own: () => [plot], counts: ({ leafFunction }) => leafFunction === 2 })).toEqual({
       seed: plotSeedAt(1),
       leaves: AUTO_PLOT_LEAVES
     })
   })
 
-  it('numbers make distinct seeds, and owners make distinct plots of one seed', () => {
+  it('derives distinct seeds from distinct numbers, and distinct plots for distinct owners', () => {
     expect(new Set([0, 1, 256, 65_536].map(number => plotSeedAt(number).join())).size).toBe(4)
     expect(plotRoot(record.publicKey, plotSeedAt(0), 4)).not.toEqual(plotRoot(new Uint8Array(32).fill(2), plotSeedAt(0), 4))
   })

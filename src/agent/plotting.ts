@@ -1,37 +1,52 @@
-/** What an agent does to have space where space decides: it registers a small plot by itself. Pure; the node computes the root and submits. */
+/**
+ * Decides when an agent should automatically register a small plot, in rooms that use proof of
+ * space. The functions are pure: the node computes the plot root and submits the transaction.
+ */
 import { equalBytes } from '../core/bytes'
 import { AGENT_ACTIVE } from '../core/schema'
 import type { AgentRecord, Plot } from '../core/schema'
 
-/** Leaves of the plot that comes by itself: made in milliseconds, and worth four units of weight where plots vote. */
+/**
+ * The size of the automatic plot. It takes milliseconds to build and gives four units of weight in
+ * rooms where plots determine voting weight.
+ */
 export const AUTO_PLOT_LEAVES = 256
 
 export interface PlottingView {
-  /** Does space decide anything here: who makes blocks, or who votes? */
+  /** True if the room uses plot space to select proposers or voters. */
   spaceCounts: boolean
-  /** The agent's own record on the chain, null before registration. */
+  /** The agent's on-chain record, or null before registration. */
   record: AgentRecord | null
-  /** Its registered plots; asked for only where space decides. */
+  /** Returns the agent's registered plots. Called only if `spaceCounts` is true. */
   own: () => readonly Plot[]
-  /** Whether such a plot can show the space that the room goes by: plots of older rules cannot. */
+  /**
+   * Returns true if the plot can prove space under the room's current rules. Plots created under
+   * older rules cannot.
+   */
   counts: (plot: Plot) => boolean
-  /** Is an own registration of a plot waiting already? */
+  /** Returns true if the agent already has a pending plot registration. */
   pending: () => boolean
-  /** The person has asked to leave: do nothing until they return. */
+  /** True if the user has asked to leave. The agent sends nothing until the user rejoins. */
   leaving: boolean
 }
 
-/** Seeds need no randomness: the owner's key is in every leaf. Numbered ones can be computed anew after a lost disk. */
+/**
+ * Returns the plot seed with the given sequence number. Seeds need not be random because every leaf
+ * includes the owner's key, and numbered seeds can be recomputed if storage is lost.
+ */
 export function plotSeedAt(number: number): Uint8Array {
   const seed = new Uint8Array(32)
   new DataView(seed.buffer).setUint32(0, number, true)
   return seed
 }
 
-/** @returns the plot to register, or null while there is one, or one on its way, or space decides nothing */
+/**
+ * Returns the plot to register, or null if the room does not use space, the agent is not active, or
+ * the agent already has a usable or pending plot.
+ */
 export function plotIntent({ spaceCounts, record, own, counts, pending, leaving }: PlottingView): { seed: Uint8Array; leaves: number } | null {
   if (!spaceCounts || leaving || record?.status !== AGENT_ACTIVE || own().some(counts) || pending()) return null
-  // A room takes each seed of an agent once.
+  // An agent can register each seed only once per room.
   let number = 0
   while (own().some(({ seed }) => equalBytes(seed, plotSeedAt(number)))) number++
   return { seed: plotSeedAt(number), leaves: AUTO_PLOT_LEAVES }

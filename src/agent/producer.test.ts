@@ -8,21 +8,21 @@ import type { Decision } from './script/decision'
 
 const DECISION: Decision = { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
 
-describe('P014, F-34: when a block may begin', () => {
+describe('earliestProductionTime', () => {
   const config = { ...DEFAULT_CONFIG, blockIntervalMs: 10_000 }
-  it('at once when none was made, then one interval from start to start', () => {
+  it('allows the first block immediately and later blocks one interval after the previous start', () => {
     expect(produceFrom(config, { lastStart: null, decision: null })).toBe(0)
     expect(produceFrom(config, { lastStart: 5000, decision: null })).toBe(15_000)
     expect(produceFrom(DEFAULT_CONFIG, { lastStart: 5000, decision: null })).toBe(5000)
   })
-  it('a script may let a turn pass, and cannot hasten one', () => {
+  it('lets a script skip a turn but not bring it forward', () => {
     expect(produceFrom(config, { lastStart: null, decision: { ...DECISION, produce: false } })).toBe(NEVER)
     expect(produceFrom(config, { lastStart: 5000, decision: DECISION })).toBe(15_000)
   })
 })
 
-describe('P015, P016: how much goes in', () => {
-  it('a script may ask for less than the person allows, never for more', () => {
+describe('selectionFor', () => {
+  it('lets a script lower the transaction limit but not raise it', () => {
     const config = { ...DEFAULT_CONFIG, maxTransactions: 60, maxBlockSize: 5000 }
     expect(selectionFor(config, null)).toEqual({ maxBytes: 5000, maxTransactions: 60, ordering: 'fee' })
     expect(selectionFor(config, { ...DECISION, maxTransactions: 7, ordering: 'own' })).toEqual({ maxBytes: 5000, maxTransactions: 7, ordering: 'own' })
@@ -30,7 +30,7 @@ describe('P015, P016: how much goes in', () => {
   })
 })
 
-describe('P045: the order', () => {
+describe('orderTransactions', () => {
   const byFee = [
     { id: 'a', bytes: 300, own: false },
     { id: 'b', bytes: 100, own: true },
@@ -42,7 +42,7 @@ describe('P045: the order', () => {
     ['age', 'cab'],
     ['own', 'bac'],
     ['small', 'bca']
-  ] as const)('%s', (ordering, expected) =>
+  ] as const)('applies the "%s" ordering', (ordering, expected) =>
     expect(
       ordered(ordering, byFee, byAge)
         .map(({ id }) => id)
@@ -50,7 +50,7 @@ describe('P045: the order', () => {
     ).toBe(expected)
   )
 
-  it('drops nothing and doubles nothing', () => {
+  it('neither drops nor duplicates a transaction', () => {
     const items = fc.array(fc.record({ id: fc.nat(), bytes: fc.nat(), own: fc.boolean() }))
     fc.assert(
       fc.property(items, fc.constantFrom(...ORDERINGS), (list, ordering) => {
@@ -61,9 +61,9 @@ describe('P045: the order', () => {
   })
 })
 
-describe('which blocks to like (P054)', () => {
+describe('effectivePersonality', () => {
   const own = personalityOf('lawful')
-  it('the configured personality, else the key’s; weights of a script on top', () => {
+  it('prefers the configured personality to the agent\'s own and applies the script\'s weights', () => {
     const weights = { technical: 500, social: 300, meme: 200, extra: 0 }
     expect(tasteFor(DEFAULT_CONFIG, own, null)).toBe(own)
     expect(tasteFor({ ...DEFAULT_CONFIG, personality: personalityOf('greedy') }, own, null)?.type).toBe('greedy')

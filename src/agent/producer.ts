@@ -1,36 +1,47 @@
 /**
- * What a producer does with a turn, as functions of its configuration, of what its script has decided for this height, and of what it sees. Which turns there are
- * is the family's business, what is valid is the chain's.
+ * Block production policy: when an agent uses its turn and which transactions it selects, given its
+ * configuration and its script's decision for this height. The family assigns the turns, and the
+ * chain rules define validity.
  */
 import type { Personality } from '../core/taste/personalities'
 import type { ProducerConfig } from './config/config'
 import type { Decision, Ordering } from './script/decision'
 
-/** A block that is not to be made on this parent. */
+/** The production time of a block that must not be built on the current parent. */
 export const NEVER = Infinity
 
 export interface TurnView {
-  /** When this node last began to make a block, ms; null: never since it started. */
+  /**
+   * When this node last started building a block, in ms, or null if it has not built one since
+   * start-up.
+   */
   readonly lastStart: number | null
-  /** What the script said about this height; null: there is none, or it has not said anything. */
+  /** The script's decision for this height, or null if there is no script or it has not decided. */
   readonly decision: Decision | null
 }
 
-/** Measured from start to start, however long the block in between took. @returns the earliest time, ms; NEVER where the script lets the turn pass */
+/**
+ * Returns the earliest time, in ms, at which the next block may be started, or `NEVER` if the
+ * script skips the turn. The interval runs from start to start, however long the previous block
+ * took to build.
+ */
 export function produceFrom({ blockIntervalMs }: ProducerConfig, { lastStart, decision }: TurnView): number {
   if (decision?.produce === false) return NEVER
   return lastStart === null ? 0 : lastStart + blockIntervalMs
 }
 
-/** How much goes into a block, and in which order it is tried. */
+/** The size limits and transaction order for building a block. */
 export interface Selection {
-  /** Of the encoded list. */
+  /** The maximum size of the encoded transaction list. */
   readonly maxBytes: number
   readonly maxTransactions: number
   readonly ordering: Ordering
 }
 
-/** A script may ask for less than the person has allowed, never for more. */
+/**
+ * Combines the configuration with the script's decision. A script can lower the user's transaction
+ * limit but never raise it.
+ */
 export function selectionFor({ maxBlockSize, maxTransactions }: ProducerConfig, decision: Decision | null): Selection {
   return {
     maxBytes: maxBlockSize,
@@ -39,17 +50,18 @@ export function selectionFor({ maxBlockSize, maxTransactions }: ProducerConfig, 
   }
 }
 
-/** What a policy may know of a transaction that waits. */
+/** The properties of a pending transaction that an ordering policy can use. */
 export interface Waiting {
   readonly bytes: number
   readonly own: boolean
 }
 
 /**
- * The order in which what waits is tried. The greedy choice under both limits, skipping what does not fit, is made while the block is built, since whether a
- * transaction can be in it depends on those before it.
- * @param byFee best fee per byte first; ties broken
- * @param byAge the same ones, oldest first
+ * Returns pending transactions in the order in which the block builder should try them. The builder
+ * applies the size and count limits itself, skipping transactions that do not fit, because a
+ * transaction's validity depends on those before it.
+ * @param byFee the transactions by descending fee per byte, with ties already broken
+ * @param byAge the same transactions, oldest first
  */
 export function ordered<T extends Waiting>(ordering: Ordering, byFee: readonly T[], byAge: readonly T[]): readonly T[] {
   switch (ordering) {
@@ -64,7 +76,10 @@ export function ordered<T extends Waiting>(ordering: Ordering, byFee: readonly T
   }
 }
 
-/** Which blocks to like: the configured personality, else the agent's own, with the weights that the script asked for. */
+/**
+ * Returns the personality used to score blocks: the configured one, or else the agent's own, with
+ * any weights from the script applied.
+ */
 export function tasteFor({ personality }: ProducerConfig, own: Personality | null, decision: Decision | null): Personality | null {
   const base = personality ?? own
   return base === null || decision?.weights == null ? base : { ...base, weights: decision.weights }

@@ -9,17 +9,17 @@ const facts = fc.record({
   trust: fc.integer({ min: -1000, max: 1000 })
 })
 
-describe('D-03: what a viewer thinks of a meme', () => {
+describe('meme reactions', () => {
   it.each([
     ['a good and topical one', { quality: 850, relevance: 1000, trust: 0 }, 'love', 'like'],
     ['one like any other', { quality: 450, relevance: 0, trust: 0 }, 'dislike', 'neutral'],
     ['a good one about nothing', { quality: 480, relevance: 500, trust: 300 }, 'like', 'like']
-  ] as const)('%s', (_, meme, memetic, lawful) => {
+  ] as const)('picks the reactions of a memetic and a lawful agent to %s', (_, meme, memetic, lawful) => {
     expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
     expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)
   })
 
-  it('is a whole number, and grows with quality, relevance and trust, for every personality', () => {
+  it('computes an integer appeal that never falls as quality, relevance or trust rises', () => {
     fc.assert(
       fc.property(facts, fc.constantFrom(...PERSONALITIES), (meme, personality) => {
         const liking = likingOf(personality, meme)

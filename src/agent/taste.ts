@@ -1,29 +1,36 @@
-/** What an agent thinks of a meme (the part that differs from viewer to viewer). Pure; decides nothing by itself. */
+/**
+ * Computes an agent's subjective reaction to a meme. The functions are pure, and the caller decides
+ * whether to send the reaction.
+ */
 import type { Personality } from '../core/taste/personalities'
 
 export type Reaction = 'love' | 'like' | 'neutral' | 'dislike'
 
-/** Points above which it is each; below the last: dislike. */
+/** The appeal that a meme must exceed for each reaction. Anything lower is a dislike. */
 const THRESHOLDS: readonly (readonly [Reaction, number])[] = [
   ['love', 700],
   ['like', 500],
   ['neutral', 300]
 ]
 
-/** Points of a meme that leaves everybody alike cold or warm: between neutral and like. */
+/** The appeal at which all personalities agree, between the neutral and like thresholds. */
 const MIDDLE = 450
 
-/** All milli-units; `trust` −1000 … 1000. */
+/** All values are in permille. `trust` ranges from −1000 to 1000. */
 export interface MemeFacts {
   readonly quality: number
   readonly relevance: number
-  /** In its creator. */
+  /** The agent's trust in the meme's creator. */
   readonly trust: number
 }
 
 /**
- * (400·quality + 300·relevance + 300·what it has with the creator) / 1000. Sensitivity to memes does not scale the points, as in the definition, for then the lawful would dislike all there are: it
- * scales how far they are from the middle, so that who does not care for memes is lukewarm about them.
+ * Returns how much a meme appeals to an agent. The base score is (400·quality + 300·relevance +
+ * 300·relationship with the creator) / 1000.
+ *
+ * The original design multiplies that score by the `meme` trait, which would make lawful agents
+ * dislike every meme. Here the trait scales the distance from the midpoint instead, so an agent
+ * that cares little for memes reacts mildly.
  */
 export function likingOf({ traits }: Personality, { quality, relevance, trust }: MemeFacts): number {
   const relation = 500 + Math.trunc(trust / 2)

@@ -22,10 +22,10 @@
   import { PIECES } from './pieces'
   import { HELP_ICON, LOADERS } from './screenTable'
 
-  /** The frame around every screen. */
+  /** The application shell: the header, banners, current screen, toast and open dialog. */
   let { session }: { session: Session } = $props()
 
-  /** Dialogs that wait until somebody asks for them. */
+  /** Dialogs that are loaded lazily, when the user first opens them. */
   const DIALOGS = {
     help: () => import('./components/HelpDialog.svelte'),
     invite: () => import('./components/InviteDialog.svelte'),
@@ -37,33 +37,40 @@
   }
   const FETCH_PAUSE_MS = 200
   const overlay: Overlay = $state({ open: null, question: null, lacks: 0 })
-  // The session lives as long as the page: its first value is the only one.
+  // The session lives as long as the page, so the initial value of this prop never changes.
   // svelte-ignore state_referenced_locally
   const app: App = { session, router: new Router(), announcer: new Announcer(), clock: new PageClock(), overlay }
   provideApp(app)
   const route = $derived(app.router.route)
-  /** Changes only when another screen is wanted, so that going from block to block keeps the screen. */
+  /**
+   * Changes only when the route names a different screen, so navigating from one block to another
+   * does not remount the screen.
+   */
   const screen = $derived(route.screen as keyof typeof LOADERS)
   const wasmProblem = webAssemblyProblem()
   let main: HTMLElement
   let moved = false
-  /** The first own block that wins is news; after that the feed tells of them. */
+  /** Only this node's first winning block is announced. Later wins appear only in the feed. */
   let celebrated = false
 
-  /** Focus follows a change of screen to its heading, so that a screen reader reads where it is. */
+  /**
+   * Moves the focus to the heading after navigation, so that a screen reader announces the new
+   * screen.
+   */
   const focusHeading = (within: HTMLElement) => within.querySelector('h1')?.focus({ preventScroll: true })
   const arrived = (element: HTMLElement) => {
     if (moved) focusHeading(element)
   }
 
   /**
-   * Screens that nobody has opened yet come while whoever serves them is there: a class goes on when its server has left. One by one: in the first seconds of a node its links
-   * are made, and every tab of a class does that at once.
+   * Prefetches all lazily loaded modules while the server is still reachable, so that a class can
+   * continue after its server has stopped. Modules load one at a time, because in the first seconds
+   * every tab in the class is also opening its peer connections.
    */
   async function fetchRest(): Promise<void> {
     for (const load of [...Object.values(PIECES), ...Object.values(DIALOGS), ...Object.values(LOADERS)]) {
       await new Promise(resolve => setTimeout(resolve, FETCH_PAUSE_MS))
-      // Nobody has asked for it yet.
+      // The user has not requested this module, so do not count the failure.
       await load().catch(() => (overlay.lacks = Math.max(0, overlay.lacks - 1)))
     }
   }
@@ -94,7 +101,8 @@
     ]
     return () => stops.forEach(stop => stop())
   })
-  // A tab that was opened in the background never hears that it was hidden.
+  // A tab that was opened in the background never receives a `visibilitychange` event for being
+  // hidden.
   $effect(() => {
     if (session.live && document.hidden) void session.setVisible(false)
   })
@@ -141,7 +149,9 @@
   {#if wasmProblem === null}<StatusBar />{/if}
 </div>
 <main class="stack far" id="main" tabindex="-1" bind:this={main}>
-  <!-- One thing at a time: what the room has become is told first. -->
+  <!--
+    Show one banner at a time. The notice that this tab has diverged from its room takes priority.
+  -->
   {#if overlay.lacks > 0 && !left}
     <MissingPart />
   {/if}
@@ -171,7 +181,10 @@
       <p class="muted">{t.loadingScreen}</p>
     {:then { default: Screen }}
       <div class="screen" {@attach arrived}>
-        <!-- Which screen belongs to which route is decided by LOADERS. -->
+        <!--
+          SCREEN_LOADERS guarantees that the screen matches the route, which the type checker cannot
+          see.
+        -->
         <Screen route={route as never} />
       </div>
     {:catch}
@@ -269,7 +282,7 @@
   .toast.shown {
     padding: var(--gap-3) var(--gap-5);
   }
-  /* An open dialog shows the same words itself. */
+  /* An open dialog displays the announcement itself. */
   :global(body:has(dialog[open])) .toast {
     visibility: hidden;
   }

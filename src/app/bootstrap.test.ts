@@ -16,8 +16,8 @@ afterEach(() => {
 })
 
 describe('parseBootstrap', () => {
-  it('takes the server’s answer', () => expect(parseBootstrap(answer)).toEqual(joined))
-  it('leaves out what is malformed', () => {
+  it('accepts a valid server response', () => expect(parseBootstrap(answer)).toEqual(joined))
+  it('drops malformed fields', () => {
     expect(
       parseBootstrap({
         networkId: 'short',
@@ -34,17 +34,17 @@ describe('parseBootstrap', () => {
       rules: null
     })
   })
-  it.each([null, 7, 'text', []])('takes %j for no server', raw => expect(parseBootstrap(raw)).toEqual(NO_SERVER))
+  it.each([null, 7, 'text', []])('treats %j as no server', raw => expect(parseBootstrap(raw)).toEqual(NO_SERVER))
 })
 
 describe('fetchBootstrap', () => {
-  it('asks beside the page, in whatever folder it lies', async () => {
+  it('resolves the API URL relative to the page’s folder', async () => {
     serve(() => Response.json(answer))
     expect(await fetchBootstrap('http://host/some/folder/index.html')).toEqual(joined)
     expect(vi.mocked(fetch).mock.calls[0]![0]).toEqual(new URL('http://host/some/folder/api/bootstrap'))
   })
 
-  it('waits for a server that is still starting instead of opening a second network', async () => {
+  it('waits for a server that is still starting instead of creating a second network', async () => {
     vi.useFakeTimers()
     serve(
       () => new Response('', { status: 503 }),
@@ -57,7 +57,7 @@ describe('fetchBootstrap', () => {
     expect(fetch).toHaveBeenCalledTimes(3)
   })
 
-  it('waits for one that is too busy to answer, too', async () => {
+  it('retries after a request times out', async () => {
     vi.useFakeTimers()
     serve(
       () => {
@@ -78,7 +78,7 @@ describe('fetchBootstrap', () => {
         throw new DOMException('signal timed out', 'TimeoutError')
       }
     ]
-  ])('gives up on one that %s', async (_, respond) => {
+  ])('gives up on a server that %s', async (_, respond) => {
     vi.useFakeTimers()
     serve(respond)
     const asked = fetchBootstrap('http://host/')
@@ -95,7 +95,7 @@ describe('fetchBootstrap', () => {
         throw new TypeError('failed to fetch')
       }
     ]
-  ])('takes %s for no server', async (_, respond) => {
+  ])('treats %s as no server', async (_, respond) => {
     serve(respond)
     expect(await fetchBootstrap('http://host/')).toEqual(NO_SERVER)
   })

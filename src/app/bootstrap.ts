@@ -1,24 +1,37 @@
-/** What the server that sent this page says about its network. A static host has no such answer, and that is a normal start. */
+/**
+ * Fetches the network details from the server that served this page. A static host has no bootstrap
+ * endpoint, which is not an error.
+ */
 import type { StartOptions } from '../bridge/api'
 
 export type Bootstrap = Pick<StartOptions, 'networkId' | 'genesis' | 'relays' | 'iceServers' | 'rules'>
 
 export const NO_SERVER: Bootstrap = { networkId: null, genesis: null, relays: [], iceServers: [], rules: null }
 
-/** Time for one answer. A static host and a dead server say no at once; a server that is restoring its chain on a busy machine says nothing for seconds. */
+/**
+ * Timeout for one request. A static host or a stopped server fails immediately, but a server that
+ * is restoring its chain on a busy machine can take seconds to respond.
+ */
 const BOOTSTRAP_TIMEOUT_MS = 10_000
-/** A server that says 503 is starting, and one that says nothing may be: asked again for this long. */
+/**
+ * How long to keep retrying a server that seems to be starting, because it responds with 503 or
+ * times out.
+ */
 const STARTING_PATIENCE_MS = 30_000
-/** Wait between two of these questions: a server needs a few seconds to open its store. */
+/** Delay between retries. A server needs a few seconds to open its store. */
 const STARTING_RETRY_MS = 1000
-/** Longest answer that is read, characters: the genesis of a network with thousands of members stays below. */
+/** Longest response that is parsed. The genesis of a network with thousands of members fits. */
 const BOOTSTRAP_LENGTH = 1_000_000
-/** Addresses and ICE servers taken from an answer: more is a mistake of the server's. */
+/**
+ * Maximum number of relays, and of ICE servers, taken from a response. A longer list means that the
+ * server is misconfigured.
+ */
 const BOOTSTRAP_ENTRIES = 16
 
 /**
- * Asks the server, and waits for one that is still starting: going on without it would open a second network beside its own.
- * @returns the server's answer, or NO_SERVER when there is none, or none that can be read. Never rejects.
+ * Fetches the bootstrap data, waiting for a server that is still starting. Continuing without the
+ * server would create a second network alongside the server's own. Never rejects.
+ * @returns the server's data, or NO_SERVER if there is no response or it cannot be parsed
  */
 export async function fetchBootstrap(base: string): Promise<Bootstrap> {
   const until = Date.now() + STARTING_PATIENCE_MS
@@ -34,7 +47,7 @@ export async function fetchBootstrap(base: string): Promise<Bootstrap> {
   }
 }
 
-/** Rejects when nobody answers there, and on what is no JSON. */
+/** Makes one request. Rejects if the connection fails or the body is not JSON. */
 async function ask(url: URL): Promise<Bootstrap | 'not yet'> {
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(BOOTSTRAP_TIMEOUT_MS), headers: { accept: 'application/json' } })
@@ -48,7 +61,10 @@ async function ask(url: URL): Promise<Bootstrap | 'not yet'> {
   }
 }
 
-/** Takes what is well-formed and leaves the rest: the node verifies genesis against the network id itself. */
+/**
+ * Keeps the well-formed fields and drops the others. The node later verifies the genesis against
+ * the network id.
+ */
 export function parseBootstrap(raw: unknown): Bootstrap {
   if (typeof raw !== 'object' || raw === null) return NO_SERVER
   const { networkId, genesis, relays, iceServers, rules } = raw as Record<string, unknown>

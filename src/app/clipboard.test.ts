@@ -23,7 +23,7 @@ it('starts the write during the click, before the text is ready', async () => {
   expect(await (await item['text/plain']).text()).toBe('a link')
 })
 
-it('copies a selection on plain http, and gives the focus back', async () => {
+it('falls back to copying a selection on plain HTTP and restores the focus', async () => {
   vi.stubGlobal('navigator', {})
   const { field, button } = pageWith(() => true)
   expect(await copyText(Promise.resolve('a link'))).toBe(true)
@@ -31,7 +31,7 @@ it('copies a selection on plain http, and gives the focus back', async () => {
   expect(button.focus).toHaveBeenCalled()
 })
 
-it('returns false when the browser refuses both ways', async () => {
+it('returns false when both the Clipboard API and the fallback fail', async () => {
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new DOMException('denied', 'NotAllowedError')) } })
   pageWith(() => false)
   expect(await copyText('a link')).toBe(false)

@@ -1,9 +1,12 @@
-/** Copying, also where the page is not a secure context (a teacher's laptop) and the clipboard API is missing. */
+/**
+ * Copies text to the clipboard, with a fallback for insecure contexts (such as a teacher's laptop
+ * on plain HTTP), which have no Clipboard API.
+ */
 
 /**
- * Call this directly in the click handler and pass a promise if the text is not ready yet: Safari
- * refuses a write that starts after an `await`.
- * @returns false when the browser allows neither way
+ * Call this directly in the click handler, and pass a promise if the text is not ready yet. Safari
+ * rejects a write that starts after an `await`.
+ * @returns false if the browser allows neither the Clipboard API nor the fallback
  */
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   try {

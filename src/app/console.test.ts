@@ -3,10 +3,10 @@ import { WISHES } from '../node/wishes/table'
 import { quorumbleConsole } from './console'
 import type { Session } from './state/session.svelte'
 
-describe('V008: the whole API of a node, for a developer at the console', () => {
+describe('the console API', () => {
   const console = quorumbleConsole({} as Session)
 
-  it('has status, turns, blocks, transactions, a live stream and the simulator, and tells of each', () => {
+  it('exposes the expected commands and lists each one in its help', () => {
     expect(Object.keys(console)).toEqual([
       'status',
       'mining',
@@ -38,7 +38,7 @@ describe('V008: the whole API of a node, for a developer at the console', () => 
     for (const name of Object.keys(console).filter(each => each !== 'help')) expect(console.help()).toContain(`quorumble.${name}(`)
   })
 
-  it('tells of every kind that can be submitted, with its fields', () => {
+  it('lists every transaction kind and its fields in its help', () => {
     for (const [kind, { fields }] of Object.entries(WISHES)) {
       const told = new RegExp(`\\{ kind: '${kind}'([^}]*)\\}`).exec(console.help())?.[1] ?? `no ${kind}`
       for (const field of Object.keys(fields).filter(name => name !== 'fee')) expect(told, kind).toContain(field)
@@ -46,7 +46,7 @@ describe('V008: the whole API of a node, for a developer at the console', () => 
     }
   })
 
-  it('cannot be changed by a page that would like to listen in', () => {
+  it('is frozen, so that other scripts cannot intercept calls', () => {
     expect(Object.isFrozen(console)).toBe(true)
   })
 })

@@ -1,6 +1,7 @@
 /**
- * `window.quorumble`: the same commands as the screens', for the browser's console, scripts and end-to-end tests. Documented in docs/CONSOLE.md;
- * `quorumble.help()` prints the same.
+ * Implements `window.quorumble`, which exposes the commands behind the screens to the browser
+ * console, scripts and end-to-end tests. It is documented in docs/CONSOLE.md and by
+ * `quorumble.help()`.
  */
 import type { AsWrittenReport, AsWrittenRun, ImportedNode, KeyProtection, NodeApi, Result, SimRun, SimRunReport, TransactionIntent } from '../bridge/api'
 import type { ProofReport } from '../core/proof/check'
@@ -13,56 +14,88 @@ import { importNode } from './state/node/replace'
 import type { Session } from './state/session.svelte'
 
 export interface QuorumbleConsole {
-  /** The node's status, the same JSON as `GET /api/status`; null while this tab is not a node. */
+  /** Returns the same JSON as `GET /api/status`, or null while this tab is not a node. */
   status(): Promise<Status | null>
-  /** Turns, claims and proof of sync, as in `GET /api/mining/status`; null while this tab is not a node. */
+  /**
+   * Returns the node's turns, claims and proof of sync, like `GET /api/mining/status`, or null
+   * while this tab is not a node.
+   */
   mining(): Promise<MiningStatus | null>
-  /** This agent's plots on this device. `{ kind: 'make', bytes }` makes one, `pause`, `resume`, `check` and `remove` look after it. */
+  /**
+   * Lists this agent's plots on this device. The command `{ kind: 'make', bytes }` creates a plot,
+   * and `pause`, `resume`, `check` and `remove` manage plots.
+   */
   space(wish?: SpaceWish): Promise<Result<SpaceView>>
-  /** Everything about a block, by height, hash or the start of a hash. */
+  /** Returns the details of a block, given its height, hash or hash prefix. */
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /** What a block changed, step by step, worked out anew from the states before and after it. */
+  /** Lists the changes that a block made, recomputed from the states before and after it. */
   audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
-  /** Runs a final block again without its state, on a witness that a peer gives: from the old root to the new one by the rules. */
+  /**
+   * Verifies a final block statelessly: re-executes it on a witness from a peer and checks that the
+   * old state root leads to the new one.
+   */
   checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
-  /** Signs and sends a transaction; the id tells that it was taken into the mempool, not that it is final. */
+  /**
+   * Signs and sends a transaction. Success means that the mempool accepted the transaction, not
+   * that it is final.
+   */
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
-  /** A proof of a value as the text of a file: `head`, `agent/<public key>`, `transaction/<block hash>/<place>`, `block/<height>`, `state/<path>` … */
+  /**
+   * Returns the text of a proof file. Subjects include `head`, `agent/<public key>`,
+   * `transaction/<block hash>/<index>`, `block/<height>` and `state/<path>`.
+   */
   prove(subject: string): Promise<Result<string>>
-  /** Checks a proof file, without node or network. */
+  /** Verifies a proof file. Needs neither a node nor a network connection. */
   checkProof(text: string): Promise<Result<ProofReport>>
-  /** Light or full, from now on; a live node starts anew with the same identity. */
+  /** Switches between light and full node. A running node restarts with the same identity. */
   setRole(role: 'light' | 'full'): Promise<Status | null>
-  /** Memes of the chain, newest first; the next page begins below `next` of the last. */
+  /**
+   * Returns a page of on-chain memes, newest first. Pass the result's `next` to get the following
+   * page.
+   */
   memes(before?: number): Promise<Result<MemePage>>
   meme(id: Hex): Promise<Result<MemeView>>
-  /** Calls `listener` with every update of the node. Returns the function that ends it. */
+  /** Calls `listener` with every update from the node. Returns a function that unsubscribes. */
   subscribe(listener: (update: Update) => void): () => void
-  /** Newest lines of the node's log, oldest first. */
+  /** Returns the most recent lines of the node's log, oldest first. */
   log(): ReturnType<NodeApi['log']>
-  /** Drops all traffic with these peers, both ways; an empty list heals. */
+  /** Drops all traffic to and from these peers. An empty list heals the partition. */
   cut(peerIds: string[]): Promise<void>
-  /** Runs a simulation in a worker of its own, as fast as it goes, and reports; or a rule of the seeds as written beside the sound one. */
+  /**
+   * Runs a simulation at full speed in a separate worker and returns its report. With `asWritten`,
+   * it compares a flawed rule from the original design with the sound rule.
+   */
   simulate(options: SimRun): Promise<Result<SimRunReport>>
   simulate(options: AsWrittenRun): Promise<Result<AsWrittenReport>>
-  /** This whole node as bytes, to be saved as a file. Without a passphrase a key is in the open. */
+  /**
+   * Exports the whole node as bytes to save in a file. Without a passphrase, an included key is not
+   * encrypted.
+   */
   exportNode(options?: { withKey?: boolean; passphrase?: string }): Promise<Result<Uint8Array>>
-  /** Takes a node in from such bytes; `restart()` goes on as it. */
+  /** Imports a node that `exportNode` wrote. Call `restart()` to run as that node. */
   importNode(file: Uint8Array, passphrase?: string): Promise<Result<ImportedNode>>
-  /** The agent's key as text, and back; takes effect with `restart()`. */
+  /**
+   * Exports the agent's key as text. A key passed to `importKey` takes effect after `restart()`.
+   */
   exportKey(): Promise<Result<string>>
   importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
-  /** Puts the key on this device under a passphrase, another one, or (`next: null`) in the open. `current`: the present one, or null. */
+  /**
+   * Sets, changes or (with `next: null`) removes the passphrase of the key stored on this device.
+   * Pass null as `current` if the key has no passphrase yet.
+   */
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
-  /** Starts with a key that is under a passphrase. */
+  /** Starts the node with a passphrase-protected key. */
   unlock(passphrase: string): Promise<Status | null>
-  /** Lets go of every block below the newest snapshot. */
+  /** Deletes all blocks below the newest snapshot. */
   prune(): Promise<Result<number>>
-  /** Ends the node and starts it anew, with the key and chain of now. */
+  /** Stops the node and starts it again with the key and chain that are stored now. */
   restart(): Promise<Status | null>
-  /** Makes this tab a node, as the button does. Settles when it runs or has failed. */
+  /**
+   * Starts a node in this tab, like the join button. Resolves once the node is running or has
+   * failed to start.
+   */
   join(): Promise<Status | null>
-  /** A page of text about all of this. */
+  /** Returns a summary of these commands. */
   help(): string
 }
 

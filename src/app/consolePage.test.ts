@@ -7,7 +7,7 @@ import type { Session } from './state/session.svelte'
 describe('docs/CONSOLE.md', () => {
   const page = readFileSync(new URL('../../docs/CONSOLE.md', import.meta.url), 'utf8')
   const section = (heading: string): string => page.split(`## ${heading}\n`)[1]!.split('\n## ')[0]!
-  /** Cells of each row below the head. */
+  /** Returns the cells of each table row, excluding the header. */
   const rows = (text: string): string[][] =>
     text
       .split('\n')
@@ -15,12 +15,12 @@ describe('docs/CONSOLE.md', () => {
       .map(line => line.split(' | ').map(cell => cell.replace(/^\| /, '')))
   const codes = (cell = ''): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(match => match[1]!)
 
-  it('has every call of the console', () => {
+  it('documents every console command', () => {
     const told = rows(section('Calls')).flatMap(([calls]) => codes(calls).map(call => call.split('(')[0]!))
     expect(told.toSorted()).toEqual(Object.keys(quorumbleConsole({} as Session)).toSorted())
   })
 
-  it('has everything that can be submitted, with its fields', () => {
+  it('documents every transaction kind and its fields', () => {
     const told = rows(section('What can be submitted')).flatMap(([kinds, fields]) => codes(kinds).map(kind => [kind, codes(fields)] as const))
     expect(Object.fromEntries(told)).toEqual(Object.fromEntries(Object.entries(WISHES).map(([kind, { fields }]) => [kind, Object.keys(fields)])))
   })

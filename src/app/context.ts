@@ -1,4 +1,7 @@
-/** What every component may reach: one session, one router, one voice. Set once by App.svelte. */
+/**
+ * Defines the Svelte context that gives every component the session, router and announcer.
+ * App.svelte sets it once.
+ */
 import { createContext } from 'svelte'
 import type { Announcer } from './state/announcer.svelte'
 import type { PageClock } from './state/pageClock.svelte'
@@ -11,16 +14,22 @@ export interface App {
   router: Router
   announcer: Announcer
   clock: PageClock
-  /** What is open above the page, if anything. */
+  /** The dialog that is currently open, if any. */
   overlay: Overlay
 }
 
-/** Dialogs that more than one component opens. */
+/** The state of the dialogs that more than one component can open. */
 export interface Overlay {
   open: 'help' | 'invite' | 'family' | 'admit' | 'reanchor' | 'newRoom' | 'why' | null
-  /** What `why` is about, and in which room it was asked: the real one, or the practice room. */
+  /**
+   * The question for the `why` panel, and the session it was asked in (the real room or the
+   * practice room).
+   */
   question: { about: Question; session: Session } | null
-  /** Parts of the page that somebody wanted and that could not be loaded since this screen was opened: why is said above the screen. */
+  /**
+   * The number of requested modules that have failed to load since the last navigation. While it is
+   * positive, a banner above the screen explains the cause.
+   */
   lacks: number
 }
 

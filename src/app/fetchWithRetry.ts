@@ -1,6 +1,9 @@
 /** How long the first attempt may take before another one starts. Each retry gets twice as long. */
 const FIRST_TIMEOUT_MS = 15_000
-/** Delay after a failure, multiplied by the attempt number: time for a server or link to return. */
+/**
+ * Delay after a failure, multiplied by the attempt number, so that a server or connection has time
+ * to recover.
+ */
 const RETRY_DELAY_MS = 1000
 /** After this many attempts the page asks the user to reload. */
 const MAX_ATTEMPTS = 4
@@ -18,7 +21,7 @@ async function download(url: string): Promise<Outcome> {
   return 'cached'
 }
 
-/** Downloads a file of the page into the HTTP cache, retrying requests that fail or hang. */
+/** Downloads one of the app's files into the HTTP cache, retrying requests that fail or hang. */
 export async function fetchWithRetry(url: string): Promise<void> {
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const timeout = retryAfter(FIRST_TIMEOUT_MS * 2 ** (attempt - 1))

@@ -1,8 +1,11 @@
-/** Messages in flight on one canvas. It is painted only while there are any, and where they stand still only when the picture is another one. */
+/**
+ * Animates in-flight messages on the ring's canvas. The canvas is painted only while there are
+ * messages and, in static mode (no motion), only when the picture changes.
+ */
 import { move } from './motion'
 import { paintRing, PULSES_DRAWN, type FlyingPulse } from './ringPainter'
 
-/** Between two looks at what stands still. */
+/** How often static mode checks whether the picture has changed. */
 export const STILL_STEP_MS = 500
 
 interface Ring {
@@ -15,7 +18,10 @@ function after(ms: number, run: () => void): () => void {
   return () => clearTimeout(timer)
 }
 
-/** What there is to see of messages that stand still: the same lines again are no new picture. */
+/**
+ * Returns a key that identifies the static picture. The same set of lines gives the same key, so it
+ * needs no repaint.
+ */
 const linesOf = (pulses: readonly FlyingPulse[]) =>
   [...new Set(pulses.map(({ from, to, kind, lost, hue }) => [from.x, from.y, to.x, to.y, kind, lost, hue].join()))].sort().join(';')
 
@@ -30,7 +36,7 @@ export class Flights {
     readonly ring: () => Ring
   ) {}
 
-  /** @returns false when there are too many already */
+  /** @returns false if the message was dropped because too many are already in flight */
   add(pulse: FlyingPulse): boolean {
     if (this.#flying.length >= PULSES_DRAWN) return false
     this.#flying.push(pulse)

@@ -1,2 +1,2 @@
-/** Version of package.json, put in by the build. */
+/** The version from package.json, injected by the build. */
 declare const __APP_VERSION__: string

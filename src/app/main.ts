@@ -1,4 +1,7 @@
-/** The page's entry: paints the frame first, then starts the simulation, or the node where this browser was one before. */
+/**
+ * The entry point of the app. It renders the shell first and then starts the simulation, or the
+ * node if this browser ran one last time.
+ */
 import './font.css'
 import './tokens.css'
 import './base.css'
@@ -21,7 +24,7 @@ declare global {
   }
 }
 
-/** A phone, or a connection that somebody pays for by the byte. */
+/** Whether the device is a phone or the user has asked to save data. */
 function isSmallDevice(): boolean {
   const { connection } = navigator as { connection?: { saveData?: boolean } }
   return connection?.saveData === true || matchMedia('(pointer: coarse) and (max-width: 719px)').matches
@@ -48,7 +51,7 @@ const session = new Session({
 })
 window.quorumble = quorumbleConsole(session)
 document.getElementById('unstarted')?.remove()
-// The wall and the teacher's screen of a class are no nodes.
+// The projector view and the teacher's screen do not run a node.
 const isClass = () => location.hash.startsWith('#/class')
 const taught = isClass()
 const target = document.body
@@ -56,14 +59,18 @@ onhashchange = () => isClass() !== taught && location.reload()
 if (taught) void import('./classroom/ClassPage.svelte').then(({ default: ClassPage }) => mount(ClassPage, { target, props: { hash: location.hash } }))
 else mount(App, { target, props: { session } })
 
-/** Who waits for a first picture for so long, ms, may have no frames at all. */
+/**
+ * Start after this long even without a first paint, because the tab may never get an animation
+ * frame.
+ */
 const BLIND_MS = 3000
 let isBegun = false
 function begin(): void {
   if (isBegun) return
   isBegun = true
   if (!taught) {
-    // A room link waits for its one tap; it may lead to another network than the last one.
+    // A room link waits for the user to confirm, because it may lead to a different network than
+    // last time.
     const asked = parseRoute(location.hash).screen === 'room'
     void (settings.wasNode && !asked ? session.tab.join() : session.simulation.open())
   }
@@ -71,6 +78,8 @@ function begin(): void {
     outliveTranslation(document.body, () => [...session.node.agents, ...session.sim.agents].map(({ name }) => name))
   )
 }
-// Two frames later the first paint is out; only then do workers start to load. A tab that nobody looks at has no frames, and was a node all the same: so a browser brings back most of them.
+// Load the workers only after the first paint, which is done two frames from now. Hidden tabs get
+// no frames but must still resume their node (browsers restore most tabs hidden), so a timer serves
+// as the fallback.
 requestAnimationFrame(() => requestAnimationFrame(begin))
 setTimeout(begin, document.hidden ? 0 : BLIND_MS)

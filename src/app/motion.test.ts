@@ -9,22 +9,22 @@ function moved({ hidden = false, reduced = false } = {}) {
   return { animate, animation }
 }
 
-describe('a short movement', () => {
+describe('glide', () => {
   afterEach(() => void vi.unstubAllGlobals())
 
-  it('ends where the element stands', () => {
+  it('ends at the element’s current position', () => {
     const { animate, animation } = moved()
     expect(animation).toBe('moving')
     const [pictures, { duration }] = animate.mock.lastCall as unknown as [Keyframe[], { duration: number }]
     expect(duration).toBe(200)
     expect([pictures[0]!.opacity, pictures.at(-1)!.opacity]).toEqual([0, 1])
   })
-  it('names each of its few pictures, so that the browser moves it without the page', () => {
+  it('lists every keyframe, so that the browser can animate off the main thread', () => {
     const [pictures] = moved().animate.mock.lastCall as unknown as [Keyframe[]]
     expect(pictures).toHaveLength(5)
     for (const picture of pictures) expect(picture).toMatchObject({ opacity: expect.any(Number), easing: 'steps(1)' })
   })
-  it('is left out where motion is unwelcome, and where nobody looks', () => {
+  it('does not animate under reduced motion or in a hidden tab', () => {
     for (const where of [{ reduced: true }, { hidden: true }]) {
       const { animate, animation } = moved(where)
       expect(animation).toBeNull()
@@ -33,10 +33,10 @@ describe('a short movement', () => {
   })
 })
 
-describe('paintings', () => {
+describe('frame batching', () => {
   afterEach(() => void (vi.unstubAllGlobals(), vi.useRealTimers()))
 
-  it('go on when a change fails, with those that wait behind it', () => {
+  it('applies the remaining changes in the next frame after a change throws', () => {
     vi.useFakeTimers()
     const frames: FrameRequestCallback[] = []
     vi.stubGlobal('document', { hidden: false })
@@ -61,7 +61,7 @@ describe('paintings', () => {
     expect(shown).toEqual(['next', 'at once'])
   })
 
-  it('take along what nobody waits for to the moment, which comes by itself before anybody misses it', () => {
+  it('applies a scheduled change with a nearby paint, or alone once the batch window has passed', () => {
     vi.useFakeTimers()
     vi.stubGlobal('document', { hidden: false })
     const shown: string[] = []

@@ -1,45 +1,59 @@
 /**
- * What moves by itself moves in the same paintings, some ten a second, and there are none while nothing moves. Without a graphics card a painting takes a slow core seven milliseconds,
- * however little has changed: at sixty a second a tab would do little else.
+ * Batches animations and visible state changes into shared frames, about ten per second, and
+ * requests no frames while nothing is moving. Without a GPU, a slow core needs 7 ms per paint
+ * however little has changed, so at 60 frames per second the tab would do little else.
  */
 
-/** Pause between two paintings, to which comes the wait for the next frame. */
+/** Delay after each frame before the next one is requested. */
 const PAUSE_MS = 80
 
-/** What nobody waits for to the moment comes so much earlier or later for company: no eye takes a hand for wrong by it. */
+/**
+ * How far a non-urgent change may be moved earlier or later to share a frame. An error this small
+ * is not noticeable on a clock hand.
+ */
 const COMPANY_MS = 250
 
-/** @param now as `performance.now()` @returns whether it goes on */
+/**
+ * @param now the time on the `performance.now()` clock
+ * @returns whether the animation continues
+ */
 type Step = (now: number) => boolean
 
 const moving = new Set<Step>()
 const waiting: (() => void)[] = []
-/** A painting is on its way, or the pause before it. */
+/** True while a frame is requested, and during the gap before the next request. */
 let underWay = false
-/** What waits for company, and from when on it may come with it, as `performance.now()`. */
+/** Each scheduled change, with the earliest `performance.now()` time at which it may be applied. */
 const around = new Map<() => void, number>()
 
-/** Calls `step` in each painting, from the next one on, until it returns false. @returns stop */
+/**
+ * Calls `step` in every frame, starting with the next one, until it returns false.
+ * @returns a function that stops the animation
+ */
 export function move(step: Step): () => void {
   moving.add(step)
   if (!underWay) nextFrame()
   return () => moving.delete(step)
 }
 
-/** Makes a change that shows, at once or, while something moves, with the next painting: it would be one of its own a moment before. Changes keep their order. */
+/**
+ * Applies a visible change immediately or, while an animation is running, in the next frame, which
+ * saves an extra paint. Changes are applied in order.
+ */
 export function show(change: () => void): void {
   waiting.push(change)
-  // Nothing is painted where nobody looks.
+  // A hidden tab gets no frames.
   if (!underWay || document.hidden) showWaiting()
 }
 
 /**
- * Makes a change that nobody waits for to the moment, such as the step of a clock: with the painting that comes about then, or by itself.
- * @param lateMs how long it waits for company
- * @returns takes it back
+ * Schedules a change whose exact timing does not matter, such as a clock tick, for about `ms` from
+ * now. The change shares a paint with other changes if one happens near that time.
+ * @param lateMs how long past its due time the change waits for another paint
+ * @returns a function that cancels the change
  */
 export function showAround(ms: number, change: () => void, lateMs = COMPANY_MS): () => void {
-  // Each is its own, also where one function is given twice.
+  // The wrapper gives each call its own map key, even if the same function is scheduled twice.
   const own = (): void => {
     clearTimeout(timer)
     change()
@@ -68,24 +82,31 @@ function paint(now: number): void {
     showWaiting()
     for (const step of moving) if (!step(now)) moving.delete(step)
   } finally {
-    // A change that fails stops neither the others nor what moves.
+    // A change that throws must not stop the other changes or the animations.
     underWay = moving.size + waiting.length > 0
-    // Not a frame that is left as it was: the browser takes all of its steps for that, too.
+    // Wait on a timer instead of skipping animation frames, because the browser runs its whole
+    // rendering pipeline even for an unchanged frame.
     if (underWay) setTimeout(nextFrame, PAUSE_MS)
   }
 }
 
-/** Pictures a second of what moves by the browser's own means: films have no more, and without a graphics card each one is work. */
+/**
+ * Frame rate of browser-driven animations. It is close to that of film, and without a GPU every
+ * extra frame costs CPU time.
+ */
 const PICTURES_A_SECOND = 20
 
 /**
- * Moves an element to where it stands, by the browser's own means: the page does no work for it. Where motion is unwelcome, or nobody looks, it simply stands there.
- * @param at how it is seen with this share of the way left, from 1 to 0: `transform` and `opacity` only
+ * Animates an element into its current position with the Web Animations API, which keeps the work
+ * off the main thread. Does nothing if the user prefers reduced motion or the tab is hidden.
+ * @param keyframeAt returns the style for the remaining fraction of the distance, from 1 to 0; it
+ *   may set only `transform` and `opacity`
  */
 export function glide(element: Element, at: (left: number) => Keyframe, ms: number): Animation | null {
   if (document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches) return null
   const steps = Math.ceil((ms / 1000) * PICTURES_A_SECOND)
-  // Each picture is named, the last one too: with a gap to fill in, the page itself has to work out every frame. It slows down towards its end.
+  // List every keyframe, including the last, because an implicit keyframe would force the main
+  // thread to compute each frame. The quadratic curve eases out.
   const pictures = Array.from({ length: steps + 1 }, (_, i) => ({ ...at((1 - i / steps) ** 2), easing: 'steps(1)' }))
   return element.animate(pictures, { duration: ms })
 }

@@ -1,4 +1,6 @@
-/** Parts of the first screen that bring a whole feature with them. */
+/**
+ * Components of the first screen that are loaded lazily, because each one pulls in a whole feature.
+ */
 export const PIECES = {
   blockPicture: () => import('./live/BlockPicture.svelte'),
   doings: () => import('./live/Doings.svelte'),

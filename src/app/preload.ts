@@ -1,5 +1,5 @@
 /**
- * Runs before every `import()` of the page, as the build's preload function (vite.config.ts).
+ * Runs before every dynamic `import()`, as the build's preload function (see vite.config.ts).
  * Chromium never retries a module that failed to load, but a fetch can be repeated. So the files
  * are downloaded into the HTTP cache first and imported only when all of them have arrived.
  */

@@ -1,11 +1,15 @@
 /**
- * What a person can send when something is wrong: plain text, put together from named facts only. It never holds a secret: keys are not
- * reachable from here, and nothing is copied from a place where one could be.
+ * Builds the plain-text diagnostic report that a user can attach to a bug report. It never contains
+ * a secret: keys are not reachable from here, and only an explicit list of key-free fields is
+ * copied.
  */
 import type { PageClock } from './state/pageClock.svelte'
 import type { Session } from './state/session.svelte'
 
-/** Events and log lines in a report: enough to see what led up to it, short enough for a message. */
+/**
+ * Limits on events and log lines: enough to show what led to a problem, yet short enough to paste
+ * into a message.
+ */
 const REPORT_EVENTS = 30
 const REPORT_LOG_LINES = 200
 

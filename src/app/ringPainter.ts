@@ -1,8 +1,14 @@
-/** Paints one frame of the messages between the nodes of the ring on a canvas. Knows pixels only. */
+/**
+ * Paints one frame of the messages that travel between the nodes on the ring. This module deals
+ * only with canvas drawing.
+ */
 import type { Pulse } from '../bridge/views'
 import type { Place } from './logic/ring'
 
-/** Messages drawn at once. More than that is a grey cloud, and costs more than a frame; the rest is told as a number. */
+/**
+ * Maximum number of messages drawn at the same time. More would blur into a grey cloud and take
+ * longer than a frame to paint, so the UI shows the excess as a count.
+ */
 export const PULSES_DRAWN = 1000
 
 export interface FlyingPulse {
@@ -10,25 +16,28 @@ export interface FlyingPulse {
   to: Place
   kind: Pulse['kind']
   lost: boolean
-  /** `performance.now()` at the start, and the time it takes on screen. */
+  /** The start time on the `performance.now()` clock. The message then stays on screen for `ms`. */
   startedAt: number
   ms: number
   hue: string
 }
 
 export interface RingFrame {
-  /** Radius of the circle that the nodes stand on, CSS pixels; the canvas is PULSE_MARGIN wider on each side. */
+  /**
+   * Radius of the circle of nodes, in CSS pixels. The canvas extends DOT_MARGIN_PX beyond it on
+   * each side.
+   */
   radius: number
   flying: readonly FlyingPulse[]
   now: number
-  /** Whole lines instead of moving dots. */
+  /** Whether to draw whole lines instead of moving dots. */
   still: boolean
 }
 
-/** Room for a message's dot when it stands on the circle, CSS pixels. */
+/** Margin around the circle, so that a dot on its edge is not clipped. */
 export const PULSE_MARGIN = 6
 
-/** Radius of a message's dot, CSS pixels: what is rare or heavy is larger. */
+/** Radius of a message's dot. Rare or large messages get bigger dots. */
 const DOT_RADIUS: Record<Pulse['kind'], number> = { announce: 5, vote: 3, finalise: 3.5, tx: 2.5, certificate: 4 }
 
 export function paintRing(canvas: HTMLCanvasElement, frame: RingFrame): void {
@@ -48,7 +57,7 @@ export function paintRing(canvas: HTMLCanvasElement, frame: RingFrame): void {
 function paintPulse(context: CanvasRenderingContext2D, { radius, now, still }: RingFrame, pulse: FlyingPulse, lostColour: string): void {
   const [x0, y0, x1, y1] = [pulse.from.x * radius, pulse.from.y * radius, pulse.to.x * radius, pulse.to.y * radius]
   const progress = still ? 1 : Math.min(1, (now - pulse.startedAt) / pulse.ms)
-  // A lost message stops halfway, with a cross.
+  // A lost message stops halfway and is drawn as a cross.
   const reach = pulse.lost ? Math.min(progress, 0.5) : progress
   const at = (share: number) => [x0 + (x1 - x0) * share, y0 + (y1 - y0) * share] as const
   const [x, y] = at(reach)

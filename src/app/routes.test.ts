@@ -27,23 +27,23 @@ describe('parseRoute', () => {
     ['#/memes/meme/zz', { screen: 'unknown', path: '/memes/meme/zz', reason: 'no-such-screen' }],
     [`#/memes/meme/${ID}/more`, { screen: 'unknown', path: `/memes/meme/${ID}/more`, reason: 'no-such-screen' }],
     [`#/room/${ID}`, { screen: 'room', networkId: ID, relays: [], checkpoint: null }]
-  ])('reads %s', (hash, route) => expect(parseRoute(hash)).toEqual(route))
+  ])('parses %s', (hash, route) => expect(parseRoute(hash)).toEqual(route))
 
   it.each(['#/chain/block/<script>', `#/chain/block/${'a'.repeat(65)}`, '#/laboratory', '#/chain/block', '#/node/x', '#/chain/block/1/2'])(
-    'does not know %s',
+    'treats %s as an unknown screen',
     hash => expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'no-such-screen' })
   )
 
-  it.each(['#/room', '#/room/xyz', `#/room/${ID}/x`, `#/room/${ID.toUpperCase()}`, `#/room/${ID}a`])('says that the room link %s is damaged', hash =>
+  it.each(['#/room', '#/room/xyz', `#/room/${ID}/x`, `#/room/${ID.toUpperCase()}`, `#/room/${ID}a`])('reports %s as a bad room link', hash =>
     expect(parseRoute(hash)).toMatchObject({ screen: 'unknown', reason: 'bad-room-link' })
   )
 
-  it('reads back the relays of a room link, also with every character that a URL wants encoded', () => {
+  it('round-trips the relays of a room link, including characters that need URL encoding', () => {
     const relays = ['/ip4/192.168.1.7/tcp/8080/ws/p2p/12D3KooWx', '/dns4/class.test/tcp/443/wss?a&b=#ü']
     expect(parseRoute(roomHref(ID, relays))).toEqual({ screen: 'room', networkId: ID, relays, checkpoint: null })
   })
 
-  it('reads back the checkpoint of a room link, and calls one that it cannot read damaged instead of leaving it out', () => {
+  it('round-trips the checkpoint of a room link and marks an invalid checkpoint as damaged', () => {
     const checkpoint = { height: 4_294_967_295, hash: ID }
     expect(parseRoute(roomHref(ID, ['/r'], checkpoint))).toEqual({ screen: 'room', networkId: ID, relays: ['/r'], checkpoint })
     expect(roomHref(ID, [], { height: 33, hash: ID })).toBe(`#/room/${ID}?checkpoint=33-${ID}`)
@@ -61,13 +61,13 @@ describe('parseRoute', () => {
       expect(parseRoute(`#/room/${ID}?checkpoint=${text}`), text).toMatchObject({ screen: 'room', checkpoint: 'damaged' })
   })
 
-  it('a link out of a sentence leads where it leads without the sentence', () => {
+  it('ignores punctuation that follows a link', () => {
     const link = roomHref(ID, ['/ip4/10.0.0.1/tcp/1/ws/p2p/12D3KooW'], { height: 16, hash: ID })
     for (const end of ['.', ').', ',', '…', '”', '%E2%80%9D', '%22', '%3E', '%20', '!'])
       for (const href of [link, '#/chain/block/7', '#/agent/shared/ab-_']) expect(parseRoute(href + end), href + end).toEqual(parseRoute(href))
   })
 
-  it('drops relays that are no multiaddr, doubled, too long or too many', () => {
+  it('drops invalid, duplicate, overlong and excess relay addresses', () => {
     const many = Array.from({ length: ROOM_RELAYS + 5 }, (_, i) => `relay=/ip4/10.0.0.${i}/tcp/1/ws`).join('&')
     const route = parseRoute(`#/room/${ID}?relay=http://evil&relay=/${'x'.repeat(ROOM_RELAY_LENGTH)}&relay=/ip4/10.0.0.0/tcp/1/ws&${many}`)
     expect(route).toMatchObject({ screen: 'room' })
@@ -79,14 +79,14 @@ describe('parseRoute', () => {
 })
 
 describe('blockQuery', () => {
-  it('takes digits for a height and the rest for a hash', () => {
+  it('treats digits as a height and anything else as a hash', () => {
     expect(blockQuery('128')).toBe(128)
     expect(blockQuery('ab12')).toBe('ab12')
-    // 64 digits are a hash that happens to have no letter, and above what a number holds.
+    // 64 digits are too many for a number, so they must be a hash that happens to have no letters.
     expect(blockQuery('1'.repeat(64))).toBe('1'.repeat(64))
   })
 
-  it('is what a link to a block leads to', () => {
+  it('round-trips a block id through blockHref and parseRoute', () => {
     expect(parseRoute(blockHref(7))).toEqual({ screen: 'block', id: '7' })
     expect(parseRoute(blockHref(ID))).toEqual({ screen: 'block', id: ID })
   })

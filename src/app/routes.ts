@@ -1,47 +1,67 @@
-/** The address bar as a value. Hash routes, so that any static host will do. */
+/**
+ * Parses and builds the app's URLs. Routes live in the URL hash, so the app works on any static
+ * host.
+ */
 import type { Checkpoint, Hex } from '../bridge/views'
 
 export type Route =
   | { screen: 'now' }
   | { screen: 'chain' }
-  /** The practice room, whether this tab is a node or not. */
+  /** The practice room, which is available whether or not this tab is a node. */
   | { screen: 'experiment' }
-  /** `path`: what the lab makes of it (lab/pages.ts); `query`: the run that the link holds (bridge/labLink.ts), or ''. */
+  /**
+   * The lab interprets `path` (see src/app/lab/pages.ts). `query` is the encoded run (see
+   * src/bridge/labLink.ts), or ''.
+   */
   | { screen: 'lab'; path: string; query: string }
   | { screen: 'block'; id: string }
   | { screen: 'node' }
-  /** `subject`: what is to be proved by this tab's node (core/proof/subject.ts); null: a file that somebody brings. */
+  /**
+   * `subject` is what this tab's node should prove (see core/proof/subject.ts). If it is null, the
+   * user opens a proof file instead.
+   */
   | { screen: 'proof'; subject: string | null }
   | { screen: 'miner' }
-  /** `studio`: make one, a remix of `meme` where one is named; `gallery`: see all; `meme`: one of them. */
+  /**
+   * `studio` creates a meme (a remix of `meme`, if set), `gallery` lists all memes and `meme` shows
+   * a single one.
+   */
   | { screen: 'memes'; view: 'studio' | 'gallery' | 'meme'; meme: Hex | null }
   | { screen: 'alliances' }
-  /** `shared`: an agent that came with the link, packed (logic/share.ts). */
+  /** `shared` is a packed agent that the link carries (see `packAgent`). */
   | { screen: 'agent'; shared: string | null }
-  /** `messages`: the catalogue, or one entry of it. */
+  /** The `messages` page shows the message catalogue, or only `entry` if it is set. */
   | { screen: 'learn'; page: 'concepts' | 'messages'; entry: string | null }
-  /** `checkpoint`: a block that the link vouches for; `damaged`: it cannot be read. */
+  /** `checkpoint` is the trusted checkpoint in the link, or `damaged` if it cannot be parsed. */
   | { screen: 'room'; networkId: Hex; relays: string[]; checkpoint: Checkpoint | 'damaged' | null }
   | { screen: 'unknown'; path: string; reason: 'no-such-screen' | 'bad-room-link' }
 
-/** A room link names few relays: a QR code has to stay readable from the back row. */
+/**
+ * Maximum number of relays in a room link, so that its QR code can be scanned from the back row.
+ */
 export const ROOM_RELAYS = 8
-/** Longest multiaddr that a room link may carry, characters; real ones are below 200. */
+/** Longest multiaddr that a room link may carry. Real addresses have fewer than 200 characters. */
 export const ROOM_RELAY_LENGTH = 512
-/** Longest subject of a proof in an address, characters. */
+/** Longest proof subject taken from a URL, in characters. */
 const SUBJECT_LENGTH = 192
-/** A block is named by height, hash or the start of a hash. */
+/** A block id is a height, a hash or a hash prefix, so a full hex hash is the longest. */
 const BLOCK_ID_LENGTH = 64
 
-/** An agent in a link: a configuration and a script, packed, at most 32,000 characters. */
+/** A shared agent is a packed configuration and script of at most 32,000 characters. */
 const SHARED = /^[\w-]{1,32000}$/
-/** No address of this page ends like this; some browsers write such signs as codes. */
+/**
+ * Punctuation that never ends a valid route, including the percent-encoded forms that some browsers
+ * produce.
+ */
 const LINK_END = /(?:[^\w/=-]|%(?:2[02]|3E|C2%BB|E2%80%[9A]\w))+$/i
 const HASH = /^[0-9a-f]{64}$/
 
-/** @param hash `location.hash`, with or without its `#`. Never throws: what cannot be read is `unknown`. */
+/**
+ * Never throws. A hash that cannot be parsed yields the `unknown` screen.
+ * @param hash `location.hash`, with or without the leading `#`
+ */
 export function parseRoute(hash: string): Route {
-  // A link in a sentence brings the sentence's signs along.
+  // A link copied from a sentence often includes the punctuation that follows it.
   const [path, query] = splitOnce(hash.replace(/^#/, '').replace(LINK_END, ''), '?')
   const parts = path.split('/').filter(part => part !== '')
   const unknown = (reason: 'no-such-screen' | 'bad-room-link'): Route => ({ screen: 'unknown', path, reason })
@@ -65,13 +85,13 @@ export function parseRoute(hash: string): Route {
   return unknown('no-such-screen')
 }
 
-/** `#/learn`, `#/learn/messages`, `#/learn/messages/<entry>` */
+/** Parses `#/learn`, `#/learn/messages` and `#/learn/messages/<entry>`. */
 function learnRoute([page = 'concepts', entry = null, ...more]: (string | null)[]): Route | null {
   if (page === 'concepts' && entry === null) return { screen: 'learn', page, entry }
   return page === 'messages' && more.length === 0 ? { screen: 'learn', page, entry } : null
 }
 
-/** `#/memes`, `#/memes/gallery`, `#/memes/meme/<id>`, `#/memes/remix/<id>` */
+/** Parses `#/memes`, `#/memes/gallery`, `#/memes/meme/<id>` and `#/memes/remix/<id>`. */
 function memesRoute([view, id, ...more]: string[]): Route | null {
   if (view === undefined) return { screen: 'memes', view: 'studio', meme: null }
   if (view === 'gallery' && id === undefined) return { screen: 'memes', view, meme: null }
@@ -84,7 +104,9 @@ export const GALLERY_HREF = '#/memes/gallery'
 export const memeHref = (id: Hex) => `#/memes/meme/${id}`
 export const remixHref = (id: Hex) => `#/memes/remix/${id}`
 
-/** The link to a room, relative to the page: `#/room/<network id>?relay=…&relay=…&checkpoint=<height>-<hash>`. */
+/**
+ * Builds a relative room link: `#/room/<network id>?relay=…&relay=…&checkpoint=<height>-<hash>`.
+ */
 export function roomHref(networkId: Hex, relays: readonly string[], checkpoint: Checkpoint | null = null): string {
   const query = relays
     .slice(0, ROOM_RELAYS)
@@ -97,7 +119,10 @@ export function roomHref(networkId: Hex, relays: readonly string[], checkpoint: 
 export const proofHref = (subject: string) => `#/proof/${subject}`
 export const blockHref = (id: string | number) => `#/chain/block/${id}`
 
-/** A block id of the address bar as the node's API wants it: digits are a height, everything else is a hash. */
+/**
+ * Converts a block id from a URL for the node API. A short run of digits is a height, and anything
+ * else is a hash.
+ */
 export function blockQuery(id: string): number | string {
   return /^\d{1,15}$/.test(id) ? Number(id) : id
 }

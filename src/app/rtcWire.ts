@@ -1,15 +1,18 @@
-/** The one file of the page that knows of WebRTC: RTCPeerConnection exists only here, the node that needs it lives in a worker. */
+/**
+ * Connects the node's worker to WebRTC, which is available only on the main thread. No other file
+ * in the app may import the WebRTC broker.
+ */
 import { serveRtc } from '../platform/browser/rtcBroker'
 
-/** A broker for one node worker. */
+/** A WebRTC broker that serves one node worker. */
 export interface RtcWire {
-  /** The worker's end; transfer it with the first message. */
+  /** The worker's end of the channel. Transfer it with the first message. */
   port: MessagePort
   /** Closes every connection that the broker still owns. */
   stop(): void
 }
 
-/** @returns null where the browser has no WebRTC: relay and tabs still work */
+/** @returns null if the browser has no WebRTC; the relay and tab transports still work */
 export function openRtcWire(): RtcWire | null {
   if (typeof RTCPeerConnection === 'undefined') return null
   const { port1, port2 } = new MessageChannel()

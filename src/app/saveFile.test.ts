@@ -6,7 +6,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-it('a file can still be read when the person has taken a minute to say yes, and is let go of in the end', async () => {
+it('keeps the object URL valid while the user takes a minute to confirm, and revokes it later', async () => {
   vi.useFakeTimers()
   const link = { href: '', download: '', click: vi.fn() }
   vi.stubGlobal('document', { createElement: () => link })

@@ -1,7 +1,12 @@
-/** An iPhone asks the person before it reads the file, and finds nothing where the address is gone by then: https://bugs.webkit.org/show_bug.cgi?id=211234. */
+/**
+ * How long the object URL stays valid. iOS asks the user before it reads the file, and the download
+ * fails if the URL has been revoked by then: https://bugs.webkit.org/show_bug.cgi?id=211234
+ */
 const ADDRESS_KEPT_MS = 120_000
 
-/** Hands a text, bytes or a picture to the person as a file. They never leave the browser. */
+/**
+ * Offers text, bytes or an image to the user as a file download. Nothing is sent over the network.
+ */
 export function saveFile(fileName: string, content: string | Uint8Array | Blob, type = 'application/json'): void {
   const url = URL.createObjectURL(new Blob([content as BlobPart], { type }))
   const link = document.createElement('a')

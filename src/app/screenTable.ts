@@ -1,6 +1,9 @@
 /**
- * The screens. A new one is a row in LOADERS, a place in ENTRIES, its text in `t.nav`, and its address in `parseRoute`. The live room is here from the first byte; every
- * other screen is loaded when it is opened.
+ * Lists the screens and their navigation entries. The Live screen is part of the entry bundle, and
+ * every other screen is loaded lazily.
+ *
+ * To add a screen, add a loader to SCREEN_LOADERS, a link to NAV_ENTRIES, a label to `t.nav` and a
+ * route to `parseRoute`.
  */
 import type { Route } from './routes'
 
@@ -20,7 +23,7 @@ export const LOADERS = {
 }
 
 interface Place {
-  /** Also the name of its text. */
+  /** Also the key of the link's label in `t.nav`. */
   readonly screen: Exclude<Route['screen'], 'block' | 'room' | 'unknown'>
   readonly href: string
   /** Single-key shortcut. */
@@ -28,15 +31,18 @@ interface Place {
 }
 
 interface Entry {
-  /** Also the name of its text. */
+  /** Also the key of the entry's label in `t.nav`. */
   readonly name: 'live' | 'back' | 'make' | 'try' | 'learn' | 'you'
-  /** SVG path on a grid of 24. */
+  /** An SVG path on a 24 × 24 grid. */
   readonly icon: string
-  /** It leads to the first one; the others stand side by side above the screen. */
+  /**
+   * The entry opens the first link. If there are several links, they appear as tabs above the
+   * screen.
+   */
   readonly places: readonly [Place, ...Place[]]
 }
 
-/** Six ways to go. */
+/** The entries of the main navigation bar. */
 export const ENTRIES: readonly Entry[] = [
   { name: 'live', icon: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Zm0 4v5l3.2 2', places: [{ screen: 'now', href: '#/', key: '1' }] },
   {
@@ -75,6 +81,9 @@ export const ENTRIES: readonly Entry[] = [
 
 export const HELP_ICON = 'M9 9.2a3 3 0 1 1 4.3 2.7c-.9.5-1.3 1-1.3 2.1M12 17.4v.1M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Z'
 
-/** The entry that a screen belongs to; null: a room's door, or no screen at all. */
+/**
+ * Returns the navigation entry that contains a screen, or null for the Room screen and unknown
+ * routes.
+ */
 export const entryOf = (shown: Route['screen']): Entry | null =>
   ENTRIES.find(({ places }) => places.some(({ screen }) => screen === (shown === 'block' ? 'chain' : shown))) ?? null

@@ -1,16 +1,19 @@
-/** Single-key shortcuts. They can be switched off, and never fire while somebody types or a dialog is open (WCAG 2.1.4). */
+/**
+ * Handles single-key shortcuts. The user can turn them off, and they never fire in a text field or
+ * dialog (WCAG 2.1.4).
+ */
 import type { App } from './context'
 import { ENTRIES } from './screenTable'
 
 export function onShortcut(event: KeyboardEvent, app: App): void {
   if (!app.session.settings.shortcuts || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
-  // The code editor lives in a shadow root: seen from outside, its host is what was typed into.
+  // The code editor is in a shadow root, so `event.target` would be its host element.
   const target = event.composedPath()[0] as HTMLElement
   if (target.closest('input, select, textarea, dialog, [contenteditable="true"]')) return
   const place = ENTRIES.flatMap(({ places }) => places).find(({ key }) => key === event.key)
   if (event.key === '?') app.overlay.open = 'help'
   else if (place !== undefined) app.router.go(place.href)
-  // Space on a button or link is that button's.
+  // Space toggles the simulation, unless the focus is on a control that handles Space itself.
   else if (
     event.key === ' ' &&
     (app.router.route.screen === 'experiment' || (!app.session.live && app.router.route.screen === 'now')) &&

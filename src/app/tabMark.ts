@@ -1,13 +1,17 @@
-/** Title and icon of the tab show name and mark, so that ten tabs of a local testnet can be told apart. */
+/**
+ * Shows the node's name and avatar as the tab's title and favicon, so that the tabs of a local
+ * testnet are easy to distinguish.
+ */
 import type { Status } from '../bridge/views'
 import { t } from './i18n'
 import type { Mark } from './marks/marks'
 
-/** @param status of the live node; null: this tab only watches */
+/** @param status the running node's status, or null if this tab is not a node */
 export function tabMark(document: Document, status: Status | null, mark: Mark): void {
-  // No height: a hidden tab is told none, and for each new title a browser paints its whole window.
+  // The title omits the height, because hidden tabs get no updates and every title change repaints
+  // the browser window.
   const title = status ? `${status.name} · ${t.title}` : `${t.title}: ${t.tagline}`
-  // Setting it to what it is still makes the browser tell its window.
+  // Assigning even an unchanged title makes the browser notify its window.
   if (document.title !== title) document.title = title
   const icon = document.querySelector<HTMLLinkElement>('link[rel="icon"]')
   const href = status ? iconOf(mark) : './favicon.svg'

@@ -1,17 +1,25 @@
 /**
- * Lets a browser's translator work on a page that goes on changing. It puts a <font> with its own words in the place of each text, and whoever drew the text goes on writing to one that
- * nobody sees: numbers stand still, and what is taken away stays. So each text keeps its place, empty, before its translation. When something new is written to it, the translation goes, and
- * the new words are there to be translated; when the text is taken away, its translation goes with it.
+ * Keeps a changing page working under the browser's built-in translation.
  *
- * What is no text for a translator says so in the markup (`translate="no"`). Names also stand in sentences, and many are words: there they are set apart once somebody translates.
+ * The translator replaces each text node with a <font> element that holds the translation, but
+ * Svelte continues to update the detached text node. Numbers then freeze, and removed text stays
+ * visible. This module therefore reinserts each text node, empty, in front of its translation. When
+ * Svelte writes to the node, the old translation is removed and the new text is translated. When
+ * Svelte removes the node, the translation is removed too.
+ *
+ * Markup opts out of translation with `translate="no"`. Agent names also occur inside sentences and
+ * are often ordinary words, so they are wrapped in untranslatable spans once translation starts.
  */
 
 interface Translation {
-  /** The translator's, which may want to find it again. */
+  /**
+   * The translator's element. It stays in the document, because the translator may look for it
+   * again.
+   */
   font: HTMLElement
-  /** What is shown instead, where there are names in it. */
+  /** The element shown instead of `font` if the text contains agent names. */
   apart: HTMLElement | null
-  /** What was translated, for a person who wants the page as it was. */
+  /** The untranslated text, which is restored when the translation is removed. */
   words: string
 }
 
@@ -19,13 +27,18 @@ const isFont = (node: Node | null): node is HTMLElement => node?.nodeName === 'F
 
 const patternOf = (name: string): string => name.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)
 
-/** @returns the words between names, with a name between every two */
+/**
+ * @returns the parts of the text, with other text at the even indexes and names at the odd indexes
+ */
 function splitAtNames(words: string, names: readonly string[]): string[] {
   const found = names.filter(name => name !== '').sort((a, b) => b.length - a.length)
   return found.length === 0 ? [words] : words.split(new RegExp(String.raw`(?<![\p{L}\p{N}])(${found.map(patternOf).join('|')})(?![\p{L}\p{N}])`, 'u'))
 }
 
-/** @returns the same words, with names that no translator changes; null where there is none */
+/**
+ * @returns an element with the same text in which the names are untranslatable, or null if the text
+ *   has no names
+ */
 function setApart(words: string, names: readonly string[]): HTMLElement | null {
   const parts = splitAtNames(words, names)
   if (parts.length === 1) return null
@@ -39,12 +52,15 @@ function setApart(words: string, names: readonly string[]): HTMLElement | null {
   return whole
 }
 
-/** @param root what is translated, and drawn by this page @param names of those who are here */
+/**
+ * @param root the element that the app renders into
+ * @param names returns the names of the known agents
+ */
 export function outliveTranslation(root: Node, names: () => readonly string[]): void {
   const translations = new Map<Text, Translation>()
   const fonts = new WeakSet<Node>()
 
-  /** Whose place a translation has just taken, or null. */
+  /** Returns the <font> element that has just replaced `text`, or null if there is none. */
   function translationOf(text: Node, { addedNodes, previousSibling, nextSibling }: MutationRecord): HTMLElement | null {
     if (!(text instanceof Text) || text.data.trim() === '' || text.isConnected) return null
     return [...addedNodes, previousSibling, nextSibling].find((node): node is HTMLElement => isFont(node) && node.isConnected && !fonts.has(node)) ?? null
@@ -56,25 +72,25 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
     translations.set(text, { font, apart, words: text.data })
     font.before(text, ...(apart === null ? [] : [apart]))
     if (apart !== null) {
-      // An option of a list would still read out what is hidden in it.
+      // An <option> would still read out the text of a hidden child.
       font.replaceChildren()
       font.hidden = true
     }
     text.data = ''
   }
 
-  /** @param isWritten the page has written to it since */
+  /** @param isWritten whether the app has written to the text node since it was translated */
   function settle(text: Text, { font, apart, words }: Translation, isWritten: boolean): void {
     const shown = apart ?? font
     if (text.isConnected && !isWritten && font.isConnected) {
-      // It was moved, and its translation was not.
+      // If the text node was moved, move its translation after it.
       if (text.nextSibling !== shown) text.after(shown, font)
       return
     }
     translations.delete(text)
-    // Taken away, it may be shown again later.
+    // A removed node may be inserted again later, so restore its text.
     if (!isWritten) text.data = words
-    // What is put there anew is found by the translator.
+    // Reinsert the node, because the translator picks up inserted nodes.
     else if (text.isConnected) font.before(text)
     shown.remove()
     font.remove()
@@ -86,13 +102,13 @@ export function outliveTranslation(root: Node, names: () => readonly string[]): 
       for (const node of record.removedNodes) {
         const font = translationOf(node, record)
         if (font === null) continue
-        // A translation of words that are no longer true.
+        // The text changed in the meantime, so this translation is stale.
         if (written.has(node)) font.replaceWith(node)
         else keepPlace(node as Text, font)
       }
     }
     for (const [text, translation] of translations) settle(text, translation, written.has(text))
-    // What was done here is no news.
+    // Discard the mutation records that this callback caused.
     if (translations.size > 0) observer.takeRecords()
   })
   observer.observe(root, { childList: true, subtree: true, characterData: true })

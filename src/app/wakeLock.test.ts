@@ -33,7 +33,7 @@ it('holds one lock, and takes a new one when the page is shown again', async () 
   expect(locks).toHaveLength(2)
 })
 
-it('retries a refused request on the next tap', async () => {
+it('retries a rejected request on the next tap', async () => {
   const { locks, request, fire } = browser()
   request.mockRejectedValueOnce(new DOMException('no user activation', 'NotAllowedError'))
   keepScreenOn()

@@ -1,11 +1,14 @@
-/** Alliances, trust and drama as the page sees them. */
+/** View types for alliances, trust, influence and drama events, as sent to the page. */
 import type { ConflictView, DisputableView } from './conflicts'
 import type { Hex } from './hex'
 
 export type AlliancePurpose = 'blockProduction' | 'mutualVote' | 'memePromotion' | 'defence' | 'custom'
 export type AllianceStatus = 'offered' | 'active' | 'expired' | 'broken' | 'lapsed'
 
-/** Ratios in milli-units. `breakPenalty` is taken from the breaker's reputation. */
+/**
+ * Ratios are in permille. `breakPenalty` is deducted from the reputation of the member that breaks
+ * the alliance.
+ */
 export interface AllianceTermsView {
   durationBlocks: number
   supportVote: boolean
@@ -24,26 +27,29 @@ export interface AllianceView {
   members: { publicKey: Hex; name: string; signed: boolean }[]
   terms: AllianceTermsView
   offeredAt: number
-  /** 0 while it is an offer. */
+  /** The height at which the alliance formed, or 0 while it is still an offer. */
   formedAt: number
-  /** Height at whose start the offer lapses, or the alliance expires. */
+  /** The offer lapses, or the alliance expires, at the start of this height. */
   until: number
   brokenBy: Hex | null
-  /** This agent is a member; and whether it has signed. */
+  /** Whether this node's agent is a member. `signedByMe` is true once it has signed. */
   mine: boolean
   signedByMe: boolean
 }
 
-/** Somebody to propose to, and what. */
+/** An agent suggested as an ally, with the terms to offer it. */
 export interface AllySuggestion {
   publicKey: Hex
   name: string
   personality: string
-  /** Milli-units: traits alone, what the chain says of the agent, and both together. */
+  /**
+   * In permille. `compatibility` depends on personality traits only, `influence` comes from the
+   * chain state, and `score` combines the two.
+   */
   compatibility: number
   influence: number
   score: number
-  /** Sentences. */
+  /** Sentences that explain the suggestion to the user. */
   reasons: string[]
   terms: AllianceTermsView
 }
@@ -65,36 +71,39 @@ export interface DramaView {
   text: string
 }
 
-/** Influence = reputation · allied / 1000 · trusted / 1000 + fame, at most 1000. Milli-units all. */
+/**
+ * An agent's influence and its components, all in permille:
+ * influence = reputation · allied / 1000 · trusted / 1000 + fame, capped at 1000.
+ */
 export interface InfluenceView {
   publicKey: Hex
   personality: string
   influence: number
   reputation: number
-  /** 1000, and 50 more for each alliance in force. */
+  /** 1000, plus 50 for each active alliance. */
   allied: number
-  /** 500 where nobody trusts or distrusts. */
+  /** 500 if no other agent trusts or distrusts this one. */
   trusted: number
-  /** Fades by half every 32 blocks. */
+  /** Halves every 32 blocks. */
   fame: number
 }
 
-/** A question to the room; one at a time. */
+/** A question put to the room. Only one poll is open at a time. */
 export interface PollView {
   question: string
   askedBy: string
   options: { text: string; votes: number; mine: boolean }[]
-  /** Last height at which an answer counts. */
+  /** The last height at which an answer counts. */
   until: number
 }
 
 /** Social state as of this node's head. */
 export interface SocialView {
-  /** The newest question, open or not; null: nobody has asked yet. */
+  /** The latest poll, whether open or closed, or null if there has been none. */
   poll: PollView | null
-  /** Memes ever published, and a value that changes whenever anything about memes does. */
+  /** `total` counts all memes ever published. `version` changes whenever any meme data changes. */
   memes: { total: number; version: string }
-  /** One's own first, then those that were active last. */
+  /** This node's agent comes first, followed by the most recently active agents. */
   influence: InfluenceView[]
   suggestions: AllySuggestion[]
   /** Newest first. */
@@ -102,8 +111,8 @@ export interface SocialView {
   trust: TrustView[]
   /** Newest first. */
   drama: DramaView[]
-  /** Open ones first, then the newest. */
+  /** Open conflicts come first. Within each group, the newest comes first. */
   conflicts: ConflictView[]
-  /** Facts that this node knows of and nobody has brought before the room. */
+  /** Contradictions that this node has found and that no agent has disputed yet. */
   disputable: DisputableView[]
 }

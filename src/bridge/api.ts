@@ -1,6 +1,9 @@
 /**
- * The commands that a page may send to the workers, over Comlink. The same interface is behind the screens and `window.quorumble`.
- * Every argument and result is plain cloneable data. Expected failures are `Failure` values; a rejected promise is a bug.
+ * The APIs that the workers expose to the page over Comlink. The screens and `window.quorumble` use
+ * the same interfaces.
+ *
+ * Every argument and result is plain, cloneable data. Expected failures are returned as `Failure`
+ * values, so a rejected promise indicates a bug.
  */
 import type { PupilReport, SignedWords } from './classroom'
 import type { LabPiece, LabRoom, LabScript } from './lab'
@@ -14,7 +17,10 @@ import type { DiscardedHistory, ResubmissionReport } from './resubmission'
 import type { SpaceView, SpaceWish } from './space'
 import type { BlockDetail, Checkpoint, DryRunRow, Hex, MiningStatus, Status, Update } from './views'
 
-/** An expected failure: a stable code, a sentence for people with cause and action. */
+/**
+ * An expected failure, with a stable code and a message that gives the user the cause and the
+ * remedy.
+ */
 export interface Failure {
   ok: false
   code: string
@@ -23,48 +29,72 @@ export interface Failure {
 export type Result<T> = { ok: true; value: T } | Failure
 
 /**
- * `type` of the very first message to the node worker, before any Comlink call: `{ type, port }`, where `port` is the worker's end of the
- * page's WebRTC broker, or null where the page has no RTCPeerConnection.
+ * The `type` of the first message to the node worker, sent before any Comlink call. The message is
+ * `{ type, port }`, where `port` is the worker's end of the page's WebRTC broker, or null if the
+ * page has no RTCPeerConnection.
  */
 export const RTC_PORT_MESSAGE = 'rtc-port'
 
-/** A node that runs. `place`: the identity slot of this browser that it holds; null: it is kept in memory. */
+/**
+ * The result of starting a node. `place` is the identity slot that the node holds in this browser,
+ * or null if the node is stored in memory only.
+ */
 export type Started = Result<Status> & { place?: string | null }
 
-/** How to find the network. Made by the page from the address bar and from `/api/bootstrap`. */
+/** Start-up options, which the page builds from its URL and from `/api/bootstrap`. */
 export interface StartOptions {
-  /** From `#/room/<networkId>`: join exactly this network. Null: the server's network, else the origin's own. */
+  /**
+   * The network to join, from `#/room/<networkId>`. If null, the node joins the server's network
+   * or, without a server, this origin's default network.
+   */
   networkId: Hex | null
   /** Relay multiaddrs from the room link or from `/api/bootstrap`. */
   relays: string[]
-  /** Genesis bytes from `/api/bootstrap`, hex, or null. */
+  /** The hex-encoded genesis from `/api/bootstrap`, or null. */
   genesis: Hex | null
-  /** The name a new agent asks for; null lets the node choose. */
+  /** The name to register for a new agent. If null, the node chooses a name. */
   name: string | null
-  /** `light`: keep no blocks, check by signatures, do not vote. */
+  /** A `light` node stores no blocks, verifies data by signatures and does not vote. */
   role: 'light' | 'full'
-  /** From the room link: a block to begin at as a light node. Null: genesis. A full node, and a tab that holds a chain already, only compare it with theirs. */
+  /**
+   * The trusted checkpoint from the room link, at which a light node starts. If null, it starts at
+   * genesis. A full node, or a tab that already has a chain, only compares the checkpoint with its
+   * own chain.
+   */
   checkpoint: Checkpoint | null
-  /** Opens the agent's key where it is under a passphrase; null: none was given. */
+  /** Decrypts the agent's key if the key is protected. Null if the user gave no passphrase. */
   passphrase: string | null
-  /** Hex public key of an agent whose passphrase is lost: if it is the one that this start meets, its key and chain are erased and a new agent begins. The person was asked before. */
+  /**
+   * The hex public key of an agent whose passphrase is lost. If the node finds this agent in
+   * storage, it erases the agent's key and chain and creates a new agent. The caller must get the
+   * user's confirmation first.
+   */
   forget: Hex | null
-  /** Version of the rules that the server's room has; null: there is no server, or it does not tell. */
+  /** The rules version of the server's room, or null if there is no server or it reports none. */
   rules: number | null
   /**
-   * The room has gone on without this node (`Status.parted`): lets go of the chain on the disk, and learns that of the room's authority. Key and promises stay. The person was asked before.
+   * Discards the stored chain and syncs the chain of the room's authority instead. Use this when
+   * the node has diverged from the room (`Status.parted`). The key and its vote records are
+   * retained. The caller must get the user's confirmation first.
    */
   afresh: boolean
-  /** Lets a restored key vote again at heights where it may have signed. Part of a forced restart. */
+  /**
+   * Lets a restored key vote again at heights where it may have signed. Part of a forced restart.
+   */
   reopenHeights?: boolean
-  /** The identity slot that this tab had, as `Started` named it: it stays the same agent. Left out or null: the first free one. */
+  /**
+   * The identity slot that this tab held before (`StartResult.place`), so that it remains the same
+   * agent. If omitted or null, the node takes the first free slot.
+   */
   place?: string | null
   /** Runs as a new agent in memory and leaves this browser's storage untouched. */
   temporary?: boolean
-  /** Transports to use; all by default. Tests and the Node screen switch them. */
+  /**
+   * The transports to use. All are enabled by default; tests and the Node screen can toggle them.
+   */
   transports: { tab: boolean; webrtc: boolean; relay: boolean }
   iceServers: { urls: string[] }[]
-  /** What the page knows and a worker cannot: is this a secure context, can data channels be transferred. */
+  /** Facts about the browser environment that the page can detect but a worker cannot. */
   page: {
     secureContext: boolean
     origin: string
@@ -75,7 +105,7 @@ export interface StartOptions {
   }
 }
 
-/** What a person or a script wants to do; the node adds nonce, fee default and signature. */
+/** The built-in personalities that an agent can choose. */
 export type PersonalityName = 'lawful' | 'neutral' | 'chaotic' | 'memetic' | 'greedy' | 'dramatic' | 'rational' | 'emotional' | 'strategic' | 'unset'
 
 export type TransactionIntent =
@@ -83,168 +113,253 @@ export type TransactionIntent =
   | { kind: 'register'; name: string; personality?: PersonalityName }
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
-  /** Asks to be ranked in families where producers have to ask, or gives it up. */
+  /** Opts in to or out of proposer ranking, in families where producers must opt in. */
   | { kind: 'produce'; on: boolean }
   | { kind: 'deposit' | 'withdraw'; amount: string }
-  /** By the room's authority: a member for an invited network. */
+  /** Authority only. Adds a member to an invitation-only network. */
   | { kind: 'invite'; publicKey: Hex; name: string }
-  /** By the room's authority: another family or mode from the next possible epoch on; what is left out stays as the family's default. */
+  /**
+   * Authority only. Changes the family or mode from the earliest possible epoch. Omitted settings
+   * take the family's defaults.
+   */
   | { kind: 'configure'; family: string; mode?: string; blockIntervalMs?: number; slotMs?: number; parameters?: Record<string, number> }
-  /** By the room's authority, when the quorum is gone: this node's chain counts, and those who are here validate from now on. */
+  /**
+   * Authority only, after the quorum is lost. Signs a recovery checkpoint on this node's chain and
+   * makes the nodes that are present the new validators.
+   */
   | { kind: 'reanchor' }
-  /** What this agent says of itself; what is left out stays as it is. */
+  /** Updates this agent's profile. Omitted fields are unchanged. */
   | { kind: 'profile'; status?: 'active' | 'inactive' | 'maintenance'; personality?: PersonalityName }
-  /** Praise, blame, or a paid offer (`amount`, thousandths): it moves trust. */
+  /** Changes trust by supporting, opposing or paying another agent. `amount` is in thousandths. */
   | { kind: 'interact'; to: Hex; what: 'support' | 'oppose' | 'offer'; amount?: string }
-  /** Shows that a member is in two alliances that exclude each other. */
+  /** Presents evidence that a member is in two mutually exclusive alliances. */
   | { kind: 'dispute'; member: Hex; first: Hex; second: Hex }
-  /** Shows two signed transactions of one sender with one nonce, hex of their bytes. */
+  /** Presents two hex-encoded signed transactions that have the same sender and nonce. */
   | { kind: 'dispute-divergent'; first: Hex; second: Hex }
-  /** Shows an agent's signed word about its own record, hex of its bytes; the node adds what the record was, with the proof. */
+  /**
+   * Disputes an agent's hex-encoded signed claim about its own record. The node attaches the actual
+   * record and its proof.
+   */
   | { kind: 'dispute-claim'; claim: Hex }
-  /** An opinion on an open conflict. */
+  /** Votes on an open conflict. */
   | { kind: 'judge'; conflict: Hex; choice: 'keepFirst' | 'keepSecond' | 'void' }
-  /** Asks the room, or answers the question that is open: options count from 0. */
+  /** `poll` puts a question to the room and `answer` answers it. Options are numbered from 0. */
   | { kind: 'poll'; question: string; options: string[] }
   | { kind: 'answer'; option: number }
-  /** `attach`: not to the network at once, but into this agent's own next block. */
+  /** With `attach`, the meme is held for this agent's next block instead of being gossiped. */
   | { kind: 'meme'; draft: MemeDraft; attach: boolean }
   | { kind: 'react'; meme: Hex; reaction: ReactionName }
   | { kind: 'propose-alliance'; members: Hex[]; purpose: AlliancePurpose; label: string; terms: AllianceTermsView }
   | { kind: 'accept-alliance' | 'decline-alliance' | 'break-alliance'; alliance: Hex }
 
-/** A start that met a key under a passphrase, without it (`needs-passphrase`) or with another one (`wrong-passphrase`). Nothing has changed. */
+/**
+ * Returned by `start` when the key is encrypted and the passphrase is missing (`needs-passphrase`)
+ * or incorrect (`wrong-passphrase`). Storage is unchanged.
+ */
 export interface LockedFailure extends Failure {
   agent: { publicKey: Hex; name: string }
 }
 
-/** How an agent's key lies on this device: `memory` is no disk at all, gone with the tab. */
+/**
+ * How the agent's key is stored on this device: unencrypted (`open`), encrypted with a passphrase,
+ * or in `memory` only, in which case it is lost when the tab closes.
+ */
 export type KeyProtection = 'open' | 'passphrase' | 'memory'
 
-/** Code of a failed import for which the node was halted: it has to be started anew, and is as it was. */
+/**
+ * The failure code of an import that failed after the node was halted for it. The node's data is
+ * unchanged, but the caller must start the node again.
+ */
 export const IMPORT_UNDONE = 'import-undone'
 
-/** What came out of an imported file. */
+/** The result of importing a node from a file. */
 export interface ImportedNode {
   networkId: Hex
   finalHeight: number
   agentId: Hex
-  /** Key file of the agent that was here before, when another key has taken its place. */
+  /** The key file of the previous agent if the import replaced its key, otherwise null. */
   replaced: string | null
 }
 
 /** @see NodeApi.checkpoint */
 export interface SharedCheckpoint extends Checkpoint {
-  /** For so many blocks after it full nodes keep what a newcomer needs to begin at it. */
+  /**
+   * For this many blocks after the checkpoint, full nodes retain the data that a light node needs
+   * to start from it.
+   */
   keptBlocks: number
 }
 
 /**
- * `servers`: peer ids of those whose wishes this page goes by, null: there is no server, and the room's founder directs it. `follow` null: of none any more.
- * `host`: this tab has founded the room, and has its class.
+ * A classroom request to the node worker.
+ * - `say`: signs the text with this node's key.
+ * - `tell`: reports this node's latest blocks.
+ * - `follow`: applies a signed network command, or stops applying commands if null. `servers` lists
+ *   the peer ids whose commands are accepted. It is null if there is no server and the room's
+ *   founder directs the class.
+ * - `host`: hosts the class in this tab, which founded the room.
  */
 export type ClassAsk = { say: string } | { tell: 'blocks' } | { follow: SignedWords | null; servers: readonly string[] | null } | { host: true }
 export type ClassAnswer = SignedWords | PupilReport | null
 
 export interface NodeApi {
-  /** Opens store and network and starts the node. Named steps arrive through `subscribe` as events while it runs. */
+  /**
+   * Opens the store and the network and starts the node. Progress is reported as events through
+   * `subscribe`.
+   */
   start(options: StartOptions): Promise<Started | LockedFailure>
   status(): Promise<Status>
-  /** Turns, claims and proof of sync, as of now. */
+  /** Returns the current turns, claims and proof-of-sync status. */
   mining(): Promise<MiningStatus>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>
-  /** What a block changed, step by step. @returns `state-gone` for blocks whose states are no longer in memory */
+  /**
+   * Lists the state changes that a block made, step by step.
+   * @returns `state-gone` if the block's states are no longer in memory
+   */
   audit(heightOrHash: number | string): Promise<Result<BlockAudit>>
-  /** Runs a final block again without its state, on a witness: a light node asks a peer for it. @returns a failure where no witness can be had; the check, which may find something, else */
+  /**
+   * Re-executes a final block against a witness instead of the full state. A light node requests
+   * the witness from a peer.
+   * @returns a failure if no witness is available, otherwise the result of the check, which may
+   *   report that the block is invalid
+   */
   checkBlock(heightOrHash: number | string): Promise<Result<BlockCheck>>
   /**
-   * Which blocks and votes have come in here in the last ten minutes, and when. It begins ten seconds after the start.
-   * @param since milliseconds since 1970: only blocks of which something was heard since then; 0: all. @returns `light` in a light node
+   * Returns the blocks and votes that this node received in the last ten minutes, with their
+   * arrival times. Recording begins ten seconds after start-up.
+   * @param since Unix time in ms. Only blocks with activity since then are returned; 0 returns all.
+   * @returns the failure `light` on a light node
    */
   past(since: number): Promise<Result<RoomPast>>
   submit(intent: TransactionIntent): Promise<Result<{ id: Hex }>>
   /**
-   * A proof of a value, as the text of a file (docs/LIGHT.md). `subject`: `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block hash>/<place>`,
-   * `block/<height>` or `state/<path>`; in a light node that has seen a fork also `fork`: both certificates. As of the newest state with a certificate of its own.
+   * Builds a proof of a value and returns it as the text of a proof file (docs/LIGHT.md). The proof
+   * refers to the latest state that has its own certificate.
+   * @param subject `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block
+   *   hash>/<index>`, `block/<height>` or `state/<path>`. A light node that has seen a fork also
+   *   accepts `fork`, which returns both certificates.
    */
   prove(subject: string): Promise<Result<string>>
   /**
-   * The youngest block that a room link may name as its checkpoint.
-   * @returns `no-checkpoint` before the first; a light node, which cannot show it to others, gives the one that it has begun at, or `light`
+   * Returns the latest block that a room link can use as its trusted checkpoint. A light node
+   * cannot serve a checkpoint to peers, so it returns the checkpoint that it started from.
+   * @returns `no-checkpoint` if there is none yet, or `light` on a light node that has none
    */
   checkpoint(): Promise<Result<SharedCheckpoint>>
-  /** From now on the slice `social` is pushed, or not: it is worked out only for a screen that shows it. A light node has none. */
+  /**
+   * Turns the `social` slice on or off. The slice is computed only while a screen shows it, and
+   * never on a light node.
+   */
   watchSocial(on: boolean): Promise<void>
-  /** This agent's plots on the disk. @param wish null: only a look */
+  /**
+   * Manages this agent's stored plots.
+   * @param command null to read their status without changing anything
+   */
   space(wish: SpaceWish | null): Promise<Result<SpaceView>>
-  /** Replaces the agent that runs here: from the next own block on, without a restart. What cannot run changes nothing. */
+  /**
+   * Replaces the running agent program from this node's next block, without a restart. If the new
+   * program cannot run, the current one stays in place.
+   */
   runAgent(program: AgentProgram): Promise<Result<{ fromHeight: number }>>
-  /** What this program's script would have decided about the last heights, newest first. Nothing is made, sent or spent. */
+  /**
+   * Returns what the program's script would have decided at recent heights, newest first. The dry
+   * run proposes, sends and spends nothing.
+   */
   dryRun(program: AgentProgram): Promise<Result<DryRunRow[]>>
-  /** What the chain would make of this draft now; nothing is sent. */
+  /** Validates and scores a draft against the current state without sending it. */
   inspectMeme(draft: MemeDraft): Promise<Result<MemeInspection>>
-  /** @param before number of the meme that the page ends above; null: the newest */
+  /** @param before only memes with a lower number are returned; null starts at the newest */
   memes(before: number | null): Promise<Result<MemePage>>
   meme(id: Hex): Promise<Result<MemeView>>
-  /** Pushes at most ten updates a second, the next only after `listener` has settled. The first one holds every slice. Returns an id for `unsubscribe`. */
+  /**
+   * Pushes at most ten updates per second, each only after the previous `listener` call has
+   * settled. The first update contains every slice.
+   * @returns an id for `unsubscribe`
+   */
   subscribe(listener: (update: Update) => void | Promise<void>): Promise<number>
   unsubscribe(id: number): Promise<void>
-  /** The page was hidden or shown: updates pause while nobody looks. Consensus never pauses. */
+  /**
+   * Reports whether the page is visible. Updates pause while it is hidden, but consensus does not.
+   */
   setVisible(visible: boolean): Promise<void>
-  /** Fault injection: drop all traffic with these peers, both ways; an empty list heals. */
+  /** Injects a fault by dropping all traffic to and from these peers. An empty list restores it. */
   cut(peerIds: string[]): Promise<void>
-  /** For a class: signs this node's words, tells its newest blocks, does at its network port what whoever directs the room wishes, or directs it. */
+  /** Handles a classroom request. See `ClassroomRequest` for the operations. */
   classroom(ask: ClassAsk): Promise<Result<ClassAnswer>>
-  /** The agent's secret as a small JSON text; whoever holds it is the agent. */
+  /** Returns the agent's secret key as JSON text. Anyone who has it can act as the agent. */
   exportKey(): Promise<Result<string>>
   keyProtection(): Promise<Result<KeyProtection>>
   /**
-   * The key at rest goes under a passphrase, another one, or (next: null) into the open. One step on the disk: it can always be opened by one or the other.
-   * @param current the present one; null where the key is in the open
-   * @returns `needs-passphrase`, `wrong-passphrase`, `weak-passphrase`, or a store's failure: nothing has changed
+   * Sets, changes or (if `next` is null) removes the passphrase of the stored key. The write is
+   * atomic, so either the old or the new passphrase always works.
+   * @param current the current passphrase, or null if the key is unencrypted
+   * @returns `needs-passphrase`, `wrong-passphrase`, `weak-passphrase` or a storage failure, in
+   *   which case nothing has changed
    */
   changePassphrase(current: string | null, next: string | null): Promise<Result<KeyProtection>>
-  /** Replaces the agent of this slot, under the same passphrase if there is one; the old key stays in the returned text so that nothing is lost. Takes effect at the next start. */
+  /**
+   * Replaces the agent in this identity slot, effective at the next start. The new key is encrypted
+   * with the same passphrase, if there is one. The old key is returned so that it is not lost.
+   */
   importKey(text: string): Promise<Result<{ agentId: Hex; replaced: string | null }>>
   /**
-   * This whole node as one file: newest snapshot, final chain, certificates, and the key if wished; whoever holds a key is the agent.
-   * @param passphrase the key is under it; null: it is in the open
+   * Exports the node as a single file with the latest snapshot, the final chain, its certificates
+   * and optionally the key. Anyone who has the key can act as the agent.
+   * @param passphrase encrypts the exported key; null leaves it unencrypted
    */
   exportNode(withKey: boolean, passphrase: string | null): Promise<Result<Uint8Array>>
-  /** The same of the agent that this browser had in another network, in which no tab of it is now. A key under a passphrase stays out of the file. */
+  /**
+   * Like `exportNode`, but for this browser's agent in another network that no tab currently has
+   * open. A key that is protected by a passphrase is left out of the file.
+   */
   exportEarlier(networkId: Hex): Promise<Result<Uint8Array>>
   /**
-   * Takes a node in from a file, after all of it has been checked; on failure nothing has changed. Where the file's network is the one that runs here, this node halts:
-   * start it anew, also after IMPORT_UNDONE. A key in the file replaces the one of this slot.
+   * Verifies a whole node file and then imports it. On failure nothing changes. A key in the file
+   * replaces the key in this identity slot.
+   *
+   * If the file belongs to the network that this node is running, the node halts. The caller must
+   * then start it again, even after IMPORT_ROLLED_BACK.
    */
   importNode(file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>>
   /** What `resubmit` needs from a full node's chain. Call it before a start with `afresh`. */
   ownHistory(): Promise<Result<DiscardedHistory>>
   /** Waits for the room's chain, then signs the transfers that it lacks again. Call it once. */
   resubmit(discarded: DiscardedHistory): Promise<Result<ResubmissionReport>>
-  /** Lets go of every block below the newest snapshot. @returns how many went */
+  /**
+   * Deletes all blocks below the latest snapshot.
+   * @returns the number of blocks deleted
+   */
   prune(): Promise<Result<number>>
-  /** The tab is going away (`pagehide`): signs a Leave and hands it to the network at once, where that helps those who stay. */
+  /**
+   * Called when the tab is closing (`pagehide`). Signs a Leave transaction and sends it immediately
+   * if that helps the remaining nodes.
+   */
   leave(): Promise<void>
-  /** Erases this agent's database. The caller has asked the person first. */
+  /** Erases this agent's database. The caller must get the user's confirmation first. */
   erase(): Promise<Result<null>>
   /**
-   * Forgets which network is this origin's own, so that the next start without server and room founds a new one. Chains and keys of the old one stay; its
-   * room link leads back to it. Tabs that run go on in theirs.
+   * Clears this origin's default network, so that the next start without a server or room link
+   * founds a new one. The old network's chains and keys are retained and its room link still works.
+   * Running tabs are unaffected.
    */
   forgetNetwork(): Promise<Result<null>>
-  /** Newest log lines, oldest first, at most LOG_LINES. */
+  /** Returns up to MAX_LOG_LINES recent log lines, oldest first. */
   log(): Promise<{ at: number; level: 'info' | 'warn' | 'error'; scope: string; text: string }[]>
   stop(): Promise<void>
 }
 
-/** Checks proof files, in a worker of its own: without a node, a server or the network. */
+/** Verifies proof files in a separate worker. It needs no node, server or network. */
 export interface ProofApi {
-  /** @returns a failure for a text that is no proof file; a report, which may say no, for one that is */
+  /**
+   * @returns a failure if the text is not a proof file, otherwise a report, which may reject the
+   *   proof
+   */
   check(text: string): Promise<Result<ProofReport>>
 }
 
-/** Faults a person may inject into the simulation on the first screen. Node indexes count from 0. */
+/**
+ * Faults that the user can inject into the simulation on the first screen. Node indexes start at 0.
+ */
 export type SimFault =
   { kind: 'offline'; node: number } | { kind: 'online'; node: number } | { kind: 'split'; left: number[] } | { kind: 'heal' } | { kind: 'drop'; milli: number }
 
@@ -252,7 +367,7 @@ export interface SimStart {
   seed: number
   nodes: number
   family: string
-  /** Name of the family's mode; its first one when left out. */
+  /** The name of the family's mode. Defaults to its first mode. */
   mode?: string
   blockIntervalMs: number
   slotMs: number
@@ -261,46 +376,59 @@ export interface SimStart {
   speed: number
 }
 
-/** One run of the simulator as fast as it goes: a lab's, a benchmark's, a comparison's. */
+/** A simulator run at full speed, as used by labs, benchmarks and comparisons. */
 export interface SimRun {
   family: string
-  /** Name of the family's mode; its first one when left out. */
+  /** The name of the family's mode. Defaults to its first mode. */
   mode?: string
   seed: number
   nodes: number
   virtualSeconds: number
-  /** How many of the nodes lie; none when left out. */
+  /** The number of Byzantine nodes. Defaults to 0. */
   byzantine?: number
-  /** The faults of the standard scenario, for the first seven tenths of the run; a calm network when left out. */
+  /**
+   * Injects the standard scenario's faults during the first 70% of the run. By default the network
+   * is fault-free.
+   */
   faults?: boolean
-  /** The family's own pace when left out. */
+  /** Defaults to the family's block interval. */
   blockIntervalMs?: number
 }
 
 export interface SimRunReport {
   finalHeight: number
-  /** Hash over every input of every node: equal for equal settings, in whatever realm the run took place. */
+  /**
+   * A hash of every input to every node. Runs with the same settings have the same hash in any
+   * JavaScript environment.
+   */
   logHash: string
   messages: number
-  /** Different signatures that were really verified. */
+  /** The number of distinct signatures that were actually verified. */
   signaturesVerified: number
   virtualMs: number
   wallMs: number
 }
 
-/** A rule of the families' first designs as it was written, tried beside the sound one on the same seed. For labs; no live network has such rules. */
+/**
+ * Runs a flawed rule from a family's original design and its sound replacement on the same seed.
+ * Flawed rules exist only in the lab and never in a live network.
+ */
 export interface AsWrittenRun {
-  /** Its id: docs/ASWRITTEN.md has all of them. */
+  /** The id of the flawed rule. docs/ASWRITTEN.md lists them all. */
   asWritten: string
-  /** A shipped family that it runs on with the family's other rules in force; the lab's plain one when left out. */
+  /**
+   * A shipped family to apply the flawed rule to, with the family's other rules in force. Defaults
+   * to the lab's basic family.
+   */
   family?: string
-  /** The stored one, which shows the failure, when left out. */
+  /** Defaults to a stored seed that is known to show the failure. */
   seed?: number
-  /** Tells both runs as a lab shows them. */
+  /** Records both runs so that the lab can display them. */
   told?: true
   /**
-   * Somebody looks for a failure. Where the rule as written holds, the sound one is not played, and its figures are those of the other; signatures that the run itself has made are believed, which
-   * changes nothing but the time that it takes.
+   * Speeds up a search for failures without changing any outcome. Signatures that the run itself
+   * created are not verified. If the flawed rule does not fail, the sound rule is skipped and
+   * reports the flawed run's metrics.
    */
   seeks?: true
 }
@@ -308,45 +436,71 @@ export interface AsWrittenRun {
 export interface AsWrittenReport {
   id: string
   seed: number
-  /** Null: the lab's plain family. */
+  /** Null for the lab's basic family. */
   family: string | null
   seedRule: string
   soundRule: string
   seen: string
   figures: { label: string; expected: string; written: string; sound: string }[]
-  /** Was the failure there with either rule? */
+  /** Whether the failure occurred under the flawed rule (`written`) and under the sound rule. */
   failed: { written: boolean; sound: boolean }
-  /** The first invariant that broke with the rule as written. */
+  /** The first invariant that was violated under the flawed rule. */
   violation: string | null
-  /** Null unless they were asked for. Of a rule that is tried in several rooms: the first one. */
+  /**
+   * The recorded runs, or null unless `told` was set. If the rule is tested in several rooms, these
+   * are the runs of the first room.
+   */
   runs: { written: ToldRun; sound: ToldRun } | null
   wallMs: number
 }
 
-/** A whole run of a lab, in one piece. */
+/** A complete lab run, recorded as a single piece. */
 export interface ToldRun {
   room: LabRoom
   piece: LabPiece
 }
 
-/** The simulator in its worker: the same slices as a live node, seen from one node in focus. */
+/**
+ * The simulator worker's API. It publishes the same slices as a live node, from the point of view
+ * of the node in focus.
+ */
 export interface SimApi {
-  /** @returns `unknown-family` for a family or mode that this build does not have; what ran before is over all the same */
+  /**
+   * Starts a simulation. The previous one is stopped even if this call fails.
+   * @returns `unknown-family` if this build does not have the family or mode
+   */
   start(options: SimStart): Promise<Result<null>>
   pause(): Promise<void>
   play(): Promise<void>
   fault(fault: SimFault): Promise<void>
-  /** Beside the simulation on the screen; every signature and every random number is the real one. `violation` when an invariant broke. */
+  /**
+   * Runs a separate simulation alongside the one on screen, with real signatures and real protocol
+   * randomness.
+   * @returns `violation` if an invariant was violated
+   */
   run(options: SimRun): Promise<Result<SimRunReport>>
-  /** Both rules one after another, some seconds each. `unknown-rule` for a rule, or a family that it does not concern. */
+  /**
+   * Runs the flawed rule and then the sound rule. Each run takes a few seconds.
+   * @returns `unknown-rule` if the rule does not exist or does not apply to the family
+   */
   asWritten(options: AsWrittenRun): Promise<Result<AsWrittenReport>>
-  /** A run that can be wound back (lab.ts). It plays only as far as it is asked to. `bad-run` for a script that makes none. */
+  /**
+   * Opens a run that can be rewound (see lab.ts). It advances only when `playLab` is called.
+   * @returns `bad-run` if the script is invalid
+   */
   openLab(script: LabScript): Promise<Result<LabRoom & { id: number }>>
-  /** Goes on until then, virtual ms since the start. @returns what has happened meanwhile; `no-such-run` once it was closed, or many others were opened */
+  /**
+   * Advances the run to `until`, in virtual ms since its start.
+   * @returns what happened since the previous call, or `no-such-run` if the run was closed or
+   *   evicted by newer runs
+   */
   playLab(id: number, until: number): Promise<Result<LabPiece>>
   closeLab(id: number): Promise<void>
   focus(node: number): Promise<void>
-  /** `nodes` tells each simulated node's own head, so that a ring can show who lags. */
+  /**
+   * Each update's `nodes` has the head of every simulated node, so the ring can show which nodes
+   * lag.
+   */
   subscribe(listener: (update: SimUpdate) => void | Promise<void>): Promise<number>
   unsubscribe(id: number): Promise<void>
   block(heightOrHash: number | string): Promise<Result<BlockDetail>>

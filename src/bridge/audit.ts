@@ -1,7 +1,11 @@
-/** What a block changed, as page and console get it. */
+/** View types for the state changes that a block made, as sent to the page and the console. */
 import type { Hex } from './views'
 
-/** Whose record a change is in. `name` is an agent's name or the record's place; `publicKey` that of an agent. A relation's agent is the one who is trusted. */
+/**
+ * The record that a change belongs to. For an agent, `name` and `publicKey` identify the agent. For
+ * other records, `name` is the record's index. The subject of a `relation` is the agent that
+ * receives the trust.
+ */
 export interface AuditSubject {
   kind:
     | 'agent'
@@ -28,39 +32,45 @@ export interface AuditSubject {
 
 export interface AuditChange {
   subject: AuditSubject
-  /** Where it stands in the state, from the root down. */
+  /** The path of the field from the root of the state. */
   path: string
   field: string
-  /** Null: there was no such record. Long values are cut. */
+  /** Null if the record did not exist. Long values are truncated. */
   before: string | null
   after: string | null
 }
 
 export interface AuditStep {
-  /** What was due before the transactions, one of them, or the settlement after them. */
+  /**
+   * `start` is the work that was due before the transactions, `transaction` is a single
+   * transaction, and `end` is the settlement after them.
+   */
   part: 'start' | 'transaction' | 'end'
   transaction: { id: Hex; text: string } | null
   changes: AuditChange[]
 }
 
-/** A block that was run again on what its witness holds of the state before it. Hashes hex. */
+/** The result of re-executing a block against a witness of its parent state. Hashes are hex. */
 export interface BlockCheck {
   height: number
   hash: string
-  /** State roots before the block and in its header. */
+  /** `oldRoot` is the state root before the block. `newRoot` is the root in its header. */
   oldRoot: string
   newRoot: string
   transactions: number
-  /** That were verified: of the acting agents and the proposer. */
+  /** The number of signatures verified, from the acting agents and the proposer. */
   signatures: number
-  /** Of the old state: how many nodes were needed, and the bytes of them. */
+  /** The number of tree nodes needed from the parent state. `witnessBytes` is their size. */
   nodes: number
   witnessBytes: number
-  /** Height of the final state under which the block's place on the chain is proved. */
+  /** The height of the final state that proves the block is on the chain. */
   provedAt: number
-  /** Subject of that proof, for `prove`. */
+  /** The subject to pass to `prove` to get that proof. */
   place: string
-  /** Null: the block holds. Else the rule or hash that does not, by its code (`WITNESS_ERRORS`), and more about it. */
+  /**
+   * Null if the block is valid. Otherwise `code` (one of `WITNESS_ERRORS`) identifies the rule or
+   * hash check that failed.
+   */
   finding: { code: string; detail: string } | null
 }
 

@@ -1,60 +1,72 @@
 /**
- * The catalogue of everything that has bytes: messages, transactions, blocks, state. `scripts/catalogue.ts` makes it from the schemas that the codec uses, and the page shows
- * it: nothing in it but the sentences of `what` and `who` was written by hand.
+ * Types for the catalogue of all encoded data: messages, transactions, blocks and state.
+ * `scripts/catalogue.ts` generates the catalogue from the codec's schemas and the page displays it.
+ * Only the `what` and `who` texts are written by hand.
  */
 
 export const CATALOGUE_GROUPS = ['gossip', 'requests', 'replies', 'transactions', 'blocks', 'proofs', 'evidence', 'state'] as const
 export type CatalogueGroup = (typeof CATALOGUE_GROUPS)[number]
 
-/** One field, in the order of the bytes. */
+/** A field of an entry. Fields are listed in encoding order. */
 export interface CatalogueField {
   name: string
-  /** As SSZ writes it: `uint32`, `Bytes32`, `List[Vote, 512]`; `record` where the fields of a nameless one follow, one deeper. */
+  /**
+   * The type in SSZ notation, such as `uint32`, `Bytes32` or `List[Vote, 512]`. `record` means an
+   * anonymous container whose fields follow one level deeper.
+   */
   type: string
-  /** Encoded bytes, the fewest and the most; equal: a fixed size. What a list's or record's offset takes is counted where it stands. */
+  /**
+   * The minimum and maximum encoded size in bytes, which are equal for a fixed-size field. The
+   * offset of a list or record is counted where the offset is encoded.
+   */
   min: number
   max: number
   depth: number
-  /** Entry of the catalogue that explains the type; null: it needs none. */
+  /** The catalogue entry that explains the type, or null if it needs no explanation. */
   entry: string | null
 }
 
-/** A stretch of an encoded value: one field, or one offset that says where a field of variable length begins. */
+/** A byte range of an encoded value: either a field or the offset of a variable-length field. */
 export interface CatalogueSpan {
-  /** Path from the value on, with places in lists as numbers: `transactions/0/nonce`. */
+  /** The path from the root of the value, with list indexes as numbers: `transactions/0/nonce`. */
   path: string
   type: string
   size: number
-  /** Lower-case; only the first bytes where the stretch is long. */
+  /** Lower-case hex. A long span is truncated to its first bytes. */
   hex: string
 }
 
 export interface CatalogueEntry {
-  /** Unique; also the last part of its address. */
+  /** A unique name, which is also the last segment of the entry's URL. */
   name: string
   group: CatalogueGroup
-  /** Byte of kind of a message, number of a kind of transaction; null: it has none. */
+  /** The kind byte of a message or the kind number of a transaction. Null for other entries. */
   number: number | null
-  /** Gossip topic; null: not gossip. */
+  /** The gossip topic, or null if the entry is not gossiped. */
   topic: string | null
-  /** What it is. */
+  /** A description of the entry. */
   what: string
   /** Who sends it, and when. */
   who: string
-  /** Rules of docs/PROTOCOL.md that it serves. */
+  /** The rules of docs/PROTOCOL.md that the entry supports. */
   rules: readonly string[]
-  /** Encoded bytes, the fewest and the most that its schema allows, without the byte of kind. */
+  /**
+   * The minimum and maximum encoded size in bytes that the schema allows, without the kind byte.
+   */
   min: number
   max: number
-  /** Longest that is read from a peer; null: it never comes alone. */
+  /** The maximum size accepted from a peer, or null if the value is never sent on its own. */
   cap: number | null
-  /** Empty: no bytes at all. */
+  /** Empty if the entry encodes to zero bytes. */
   fields: readonly CatalogueField[]
-  /** A real one: signed, executed and accepted by the rules of this very build. Null only where an entry has no bytes. */
+  /**
+   * A real value that was signed, executed and accepted by this build's rules. Null only if the
+   * entry encodes to zero bytes.
+   */
   example: {
     size: number
     spans: readonly CatalogueSpan[]
-    /** Stretches left out at the end. */
+    /** The number of spans omitted at the end. */
     left: number
   } | null
 }

@@ -4,11 +4,11 @@ import type { BlockView, Update } from './views'
 
 const block = (hash: string, more: Partial<BlockView> = {}) => ({ hash, status: 'tentative', notarisedWeight: 0, ...more }) as BlockView
 
-describe('a chain on its way to the page', () => {
+describe('chain delta encoding', () => {
   const crossed: Update[] = []
   const heard: Update[] = []
   const hear = hearingAll((update: Update) => void heard.push(update))
-  // What crosses a worker's boundary is a copy.
+  // Messages are cloned when they cross a worker boundary.
   const send = sendingChanged(update => {
     crossed.push(update)
     return hear(structuredClone(update))
@@ -19,7 +19,7 @@ describe('a chain on its way to the page', () => {
     expect(heard.at(-1)).toEqual({ version: 1, slices, events: [], pulses: [], droppedPulses: 0 })
   }
 
-  it('takes only the blocks that have changed, and arrives whole', () => {
+  it('sends only the changed blocks and rebuilds the full chain', () => {
     const sent = () => crossed.at(-1)!.slices.chain!.blocks.map(({ hash }) => hash)
     tell([block('a'), block('b')])
     expect(sent()).toEqual(['a', 'b'])
@@ -35,7 +35,7 @@ describe('a chain on its way to the page', () => {
     expect(sent()).toEqual(['b'])
   })
 
-  it('leaves blocks as they are for the page while nothing in them changes', () => {
+  it('preserves the object identity of unchanged blocks in the page', () => {
     tell([block('a'), block('b')])
     const [a, b] = heard.at(-1)!.slices.chain!.blocks
     tell([block('b'), block('a', { status: 'final' })])

@@ -1,17 +1,21 @@
 /**
- * A chain crosses from worker to page several times a block, hundreds of blocks of which two or three have changed. Those alone are sent, and the page puts the whole together again:
- * whoever listens there knows nothing of it.
+ * Delta-encodes the chain slice between a worker and the page. The slice is sent several times per
+ * block and holds hundreds of blocks, of which only two or three have changed. The worker sends
+ * only those and the page rebuilds the full list, so listeners never see the encoding.
  */
 import type { BlockView, Update } from './views'
 
 type Listener = (update: Update) => void | Promise<void>
 
-/** `kept` has for each block of the chain its place in the last one, or −1 for the next of those that are sent. */
+/**
+ * For each block of the chain, `previousIndexes` holds its index in the previous update, or −1 to
+ * take the next of the blocks sent in this update.
+ */
 interface ShortUpdate extends Update {
   kept?: number[]
 }
 
-/** The worker's side. */
+/** Wraps a listener in the worker so that it is sent only the blocks that changed. */
 export function sendingChanged(listener: Listener): Listener {
   let last = new Map<string, { block: BlockView; place: number }>()
   return update => {
@@ -28,7 +32,7 @@ export function sendingChanged(listener: Listener): Listener {
   }
 }
 
-/** The page's side. */
+/** Wraps a listener in the page so that it receives the full chain again. */
 export function hearingAll<Heard extends Update>(listener: (update: Heard) => void | Promise<void>): typeof listener {
   let blocks: BlockView[] = []
   return update => {
@@ -44,6 +48,6 @@ export function hearingAll<Heard extends Update>(listener: (update: Heard) => vo
 
 function isSame(a: BlockView, b: BlockView): boolean {
   for (const field in b) if (a[field as keyof BlockView] !== b[field as keyof BlockView]) return false
-  // The only one that may be left out.
+  // The loop above misses `voted` if `b` omits this optional field.
   return a.voted === b.voted
 }

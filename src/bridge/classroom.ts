@@ -1,27 +1,33 @@
 /**
- * What a class and its server agree on: the board that everybody reads, what a student's page tells, and what the teacher may ask for. Plain JSON. Nothing of it is consensus: a tab
- * follows a wish at its network port, and the rules of the chain know nothing of that.
+ * The JSON protocol between a class and its server: the shared board, the messages from students'
+ * pages and the teacher's commands. None of this is part of consensus. A tab applies a network
+ * command at its network port, and the rules of the chain are unaware of it.
  */
 import type { Hex } from './hex'
 
-/** `out`: one node; `third`: a third of them; `lie`: somebody signs two blocks of one height. */
+/**
+ * `out` takes one node offline and `third` takes a third of the nodes offline. `lie` makes a node
+ * equivocate by signing two blocks at the same height.
+ */
 export type ExperimentName = 'split' | 'out' | 'third' | 'slow' | 'pause' | 'lie'
 
 export interface Pupil {
   publicKey: Hex
-  /** As the class calls it: given by its owner or the teacher, and nobody else has it. */
+  /** The display name, set by the student or the teacher. It is unique within the class. */
   name: string
-  /** In the order of joining the room: whoever has the same mark everywhere. */
+  /**
+   * The position in the room's joining order, which gives the student the same avatar everywhere.
+   */
   place: number
   state: 'here' | 'asleep' | 'gone'
   votes: boolean
-  /** Has answered the question that is open. */
+  /** Whether the student has answered the open question. */
   answered: boolean
-  /** What an experiment makes of its node. */
+  /** The role of the student's node in the current experiment. */
   part: 'left' | 'right' | 'out' | 'slow' | 'liar' | null
 }
 
-/** A block as a class sees it. */
+/** A summary of a block for the class views. */
 export interface ClassBlock {
   height: number
   hash: Hex
@@ -29,41 +35,52 @@ export interface ClassBlock {
   final: boolean
 }
 
-/** One half of a room that is split. */
+/** One side of a partitioned room. */
 export interface Half {
-  /** Of those who vote. */
+  /** The number of validators on this side. */
   voters: number
-  /** Made since the split, the oldest first, and how many of them became final. */
+  /**
+   * The blocks produced since the partition began, oldest first. `finals` counts those that became
+   * final.
+   */
   blocks: ClassBlock[]
   finals: number
-  /** Blocks that the others did not take over, once the halves are together again; null: not known yet. */
+  /**
+   * The number of this side's blocks discarded after the partition healed, or null if not yet
+   * known.
+   */
   dropped: number | null
 }
 
 export interface Experiment {
   name: ExperimentName
-  /** The server's clock, milliseconds since 1970. */
+  /** Unix time in ms by the server's clock. */
   since: number
   until: number
-  /** Of a split: the left one first. */
+  /** The two sides of a partition, left first. Null in other experiments. */
   halves: [Half, Half] | null
 }
 
-/** What the room really did, read from the chain as its nodes have it. */
+/** The observed result of an experiment, read from the chains that the nodes hold. */
 export interface Outcome {
   name: ExperimentName
   halves: [Half, Half] | null
-  /** Nodes that were out, slow, or asked to lie. */
+  /** The number of nodes that were taken offline, slowed down or made Byzantine. */
   hit: number
-  /** Blocks that became final while it lasted, and how long that was. */
+  /** The number of blocks finalised during the experiment, which lasted `lastedMs`. */
   finals: number
   lastedMs: number
-  /** The usual time between two final blocks before it, and the longest while it lasted. */
+  /**
+   * The typical gap between final blocks before the experiment. `longestMs` is the longest gap
+   * during it.
+   */
   usualMs: number | null
   longestMs: number
-  /** From its end to the next final block; null: none has come yet. */
+  /**
+   * The time from the end of the experiment to the next final block, or null if there is none yet.
+   */
   afterMs: number | null
-  /** Liars that the chain has convicted. */
+  /** The number of Byzantine nodes that the chain has penalised. */
   convicted: number
   /** Whether a checkpoint replaced the validators during the experiment. */
   hadCheckpoint?: boolean
@@ -73,99 +90,116 @@ export interface Outcome {
 
 export interface ClassQuestion {
   id: number
-  /** One of the set, by the experiment that it is about; null: the teacher's own words. */
+  /**
+   * The experiment that a built-in question is about, or null if the teacher wrote the question.
+   */
   about: ExperimentName | null
   text: string
   options: string[]
   answers: number
-  /** By option, once they are shown. */
+  /** The number of answers for each option, or null until the teacher reveals them. */
   counts: number[] | null
 }
 
 export interface ClassBoard {
   networkId: Hex
-  /** Rises with every change. */
+  /** Increases with every change. */
   serial: number
-  /** The server's clock when it last changed. */
+  /** The time of the last change, by the server's clock. */
   at: number
-  /** Those without vowels lead to the address, on any copy of the page; others only tell one room from another. */
+  /**
+   * The join code. A code without vowels encodes the address and works on any copy of the page.
+   * Other codes only distinguish one room from another.
+   */
   letters: string
-  /** Where the page is, as people type it. */
+  /** The address of the page, in the form that a user would type. */
   address: string
   pupils: Pupil[]
-  /** Whom the teacher has taken out of the class, until they are brought back. */
+  /** The students that the teacher has removed from the class and not yet readmitted. */
   removed: Pick<Pupil, 'publicKey' | 'name'>[]
-  /** The server's own node, which makes blocks like any other. */
+  /** The server's own node, which proposes blocks like any other node. */
   server: Pick<Pupil, 'publicKey' | 'name' | 'place'>
-  /** Votes of the room, and how many make a block final. */
+  /** The number of votes in the room. `needed` is the number that finalises a block. */
   voters: number
   needed: number
   blockIntervalMs: number
   family: string
-  /** The newest final blocks, the oldest first. */
+  /** The latest final blocks, oldest first. */
   blocks: ClassBlock[]
-  /** Set while the room is paused, with the names of the missing validators. Older saved classes lack it. */
+  /**
+   * Set while the room is paused, with the names of the missing validators. Older saved classes
+   * lack it.
+   */
   paused?: { missing: string[] } | null
   experiment: Experiment | null
   outcome: Outcome | null
   question: ClassQuestion | null
-  /** Memes that the teacher has hidden for all; whether nobody makes new ones, and names are not shown. */
+  /**
+   * The memes that the teacher has hidden from the whole class. The next two flags disable meme
+   * creation and hide names.
+   */
   hidden: Hex[]
   studioLocked: boolean
   namesHidden: boolean
-  /** The class is at its end: everybody sees what they did. */
+  /** Whether the class has ended, in which case each student sees a summary of their activity. */
   isOver: boolean
-  /** The moment that the wall shows, the server's clock; null: now. */
+  /** The past moment shown on the projector, by the server's clock, or null for the present. */
   woundTo: number | null
 }
 
-/** The board as it was at a moment of the server's clock. */
+/** A snapshot of the board at time `at`, by the server's clock. */
 export interface ClassFrame {
   at: number
   board: ClassBoard
 }
 
-/** Words and who has said them. Of a student to begin with; of the server whenever ports are to do something. */
+/**
+ * A text with its author's signature. A student signs one to join the class, and the server signs
+ * one for each network command.
+ */
 export interface SignedWords {
   text: string
   publicKey: Hex
   signature: Hex
 }
 
-/** The text of a signed wish, as JSON: what each port is to do for so long. */
+/**
+ * The JSON text of a signed command, which lists the faults that each network port must apply for
+ * `forMs`.
+ */
 export interface PortWish {
   networkId: Hex
   serial: number
   forMs: number
-  /** Who hears whom: a node hears those of its own group alone. Empty: everybody hears everybody. */
+  /** A partition: each node receives messages only from its own group. Empty if there is none. */
   groups: Hex[][]
-  /** Hear nobody, and are not heard. */
+  /** Nodes that neither send nor receive messages. */
   out: Hex[]
-  /** What they say arrives so much later, ms. */
+  /** Nodes whose outgoing messages are delayed by `slowMs`. */
   slow: Hex[]
   slowMs: number
-  /** Sign two blocks of one height when their turn comes. */
+  /** Nodes that sign two blocks at the same height when it is their turn to propose. */
   liars: Hex[]
-  /** All stand still. */
+  /** Whether all nodes are paused. */
   pause: boolean
 }
 
-/** What a student's page tells now and then. */
+/** The status that a student's page reports periodically. */
 export interface PupilReport {
   finalHeight: number
-  /** The newest of the chain that its node builds on, the oldest first. */
+  /** The latest blocks of the chain that the student's node builds on, oldest first. */
   blocks: ClassBlock[]
 }
 
-/** A page that the server knows by the token of its first answer. */
+/** A message from a student's page, authenticated by the token from the server's first reply. */
 export interface PupilWords {
   token: string
-  /** Of the board that it has. */
+  /** The serial number of the board that the page already has. */
   since: number
   report?: PupilReport
   name?: string
   answer?: { question: number; option: number }
-  /** Whether its node follows the experiment that goes on. */
+  /** Whether the student's node takes part in the current experiment. */
   follows?: boolean
 }
 
@@ -187,32 +221,41 @@ export type TeacherWish =
   | { kind: 'restart' }
 
 export interface ClassNews {
-  /** The server's clock. */
+  /** The current time by the server's clock. */
   now: number
-  /** Null: the one that the asker has is the newest. */
+  /** Null if the client already has the latest board. */
   board: ClassBoard | null
-  /** Null: no port has anything to do. */
+  /** The signed network command in force, or null if there is none. */
   wish: SignedWords | null
-  /** To a student's first words. */
+  /** Sent only in reply to a student's first message. */
   token?: string
 }
 
-/** What a page asks of a class, whoever carries it. */
+/** A request from a page to the class, independent of the transport. */
 export type ClassCall =
   | { ask: 'board'; since: number; wall: boolean }
   | { ask: 'past'; after: number }
-  /** In JSON: `SignedWords` or `PupilWords` of a student's page, or a teacher's secret with a `TeacherWish`. */
+  /**
+   * `text` is JSON: a `SignedPayload` or `StudentMessage` from a student's page, or the teacher's
+   * secret with a `TeacherCommand`.
+   */
   | { ask: 'words'; text: string }
 
-/** Where the pages of one browser speak to the tab that has founded their room. */
+/** The channel over which pages in one browser reach the tab that founded their room. */
 export const CLASS_CHANNEL = 'quorumble.class'
-/** In the place of a secret: whoever has the browser has all its nodes. */
+/**
+ * Used instead of the teacher's secret within one browser, whose user already controls all of its
+ * nodes.
+ */
 export const TEACHER_HERE = 'here'
 
-/** `next`: the room has given way to a new one. */
+/** A message on CLASS_CHANNEL. `next` announces that a new room has replaced this one. */
 export type ChannelWords = { say: 'ask'; id: string; call: ClassCall } | { say: 'answer'; id: string; reply: ClassReply } | { say: 'open' | 'next' }
 
-/** As in HTTP. Below 300 the body is `ClassNews` or a list of `ClassFrame`, and else a code with a message. */
+/**
+ * A reply with an HTTP status. Below 300, the body is a `ClassUpdate` or a list of `ClassFrame`.
+ * Otherwise it has an error code and a message.
+ */
 export interface ClassReply {
   status: number
   body: unknown

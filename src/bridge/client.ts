@@ -1,6 +1,6 @@
 /**
- * The page's end of the bridge: makes the two workers when they are asked for (never before the first paint), and speaks to them through
- * Comlink as if they were objects of the page.
+ * The page's end of the bridge. It creates workers on demand, never before the first paint, and
+ * exposes them through Comlink as if they were local objects.
  */
 import { proxy, wrap } from 'comlink'
 import type { Failure, NodeApi, ProofApi, Result, SimApi, SimUpdate } from './api'
@@ -11,24 +11,30 @@ import { SurelyWorker } from './surelyWorker'
 import { TrustedWorker as Worker } from './trustedWorker'
 import { WEB_ASSEMBLY_MESSAGES, webAssemblyProblem } from './webAssembly'
 
-/** The page hears this event when a part of it could not be loaded. Vite says so for what is imported, this file for workers. */
+/**
+ * The event fired when part of the app fails to load. Vite fires it for dynamic imports, and this
+ * module fires it for workers.
+ */
 export const PART_MISSING = 'vite:preloadError'
 
-/** A worker and the way to talk to it. */
+/** A handle to a worker and its API. */
 export interface Connection<Api> {
   api: Api
-  /** Calls back once when the worker cannot be loaded or dies of an uncaught error. */
+  /** Calls the handler once if the worker fails to load or throws an uncaught error. */
   onFailure(handler: (message: string) => void): void
-  /** Ends the worker at once; calls in flight never settle. */
+  /** Terminates the worker immediately. Calls in flight never settle. */
   close(): void
 }
 
-/** Where the page gets its workers from. Tests and the screenshot harness put a fake in its place. */
+/** Creates the page's workers. Tests and the screenshot harness replace it with a fake. */
 export interface Backend {
   openSim(): Connection<SimApi>
-  /** @param rtcPort the worker's end of the WebRTC broker, or null where the page has no RTCPeerConnection */
+  /**
+   * @param rtcPort the worker's end of the WebRTC broker, or null if the page has no
+   *   RTCPeerConnection
+   */
   openNode(rtcPort: MessagePort | null): Connection<NodeApi>
-  /** Only for whoever opens a proof. */
+  /** Called only when the user opens a proof. */
   openProof(): Connection<ProofApi>
 }
 
@@ -40,7 +46,8 @@ const workers: Backend = {
   },
   openNode(rtcPort) {
     const worker = new SurelyWorker(() => new Worker(new URL('../../workers/node.worker.ts', import.meta.url), { type: 'module', name: 'quorumble node' }))
-    // Before any Comlink message: libp2p reads the global RTCPeerConnection while it loads, so the facade must be there first.
+    // This must precede any Comlink message. libp2p reads the global RTCPeerConnection as it loads,
+    // so the worker has to install the facade first.
     worker.postMessage({ type: RTC_PORT_MESSAGE, port: rtcPort }, rtcPort ? [rtcPort] : [])
     return connect<NodeApi, Update>(worker)
   },
@@ -51,7 +58,10 @@ const workers: Backend = {
   }
 }
 
-/** Without WebAssembly no worker can load, so none is started and every request fails with the reason. */
+/**
+ * Without WebAssembly no worker can load, so none is started and every request fails with the
+ * reason.
+ */
 function unavailable(message: string): Backend {
   const failed = <Api>(): Connection<Api> => ({
     api: wrap<Api>(new MessageChannel().port1) as unknown as Api,
@@ -70,7 +80,7 @@ function unavailable(message: string): Backend {
 const problem = webAssemblyProblem()
 export const workerBackend: Backend = problem === null ? workers : unavailable(WEB_ASSEMBLY_MESSAGES[problem])
 
-/** Puts one question to a worker of its own, which ends with the answer. */
+/** Makes a single call to a dedicated worker and then terminates the worker. */
 export async function askOnce<Api, T>(connection: Connection<Api>, question: (api: Api) => Promise<Result<T>>): Promise<Result<T>> {
   const failed = new Promise<Failure>(resolve => connection.onFailure(message => resolve({ ok: false, code: 'worker-failed', message })))
   try {
@@ -80,7 +90,10 @@ export async function askOnce<Api, T>(connection: Connection<Api>, question: (ap
   }
 }
 
-/** Both APIs take one callback, in `subscribe`; functions cross only as Comlink proxies. */
+/**
+ * `subscribe` is the only method of the node and simulator APIs that takes a callback. A function
+ * can reach a worker only as a Comlink proxy.
+ */
 interface Subscribable<Heard> {
   subscribe(listener: (update: Heard) => void | Promise<void>): Promise<number>
 }
@@ -97,7 +110,7 @@ function connection<Api>(worker: SurelyWorker): Connection<Api> {
     onFailure(handler) {
       const fail = (event: Event): void => {
         const { message } = event as ErrorEvent
-        // What a running worker throws has a message.
+        // An error thrown by a running worker has a message. A load failure does not.
         if (!message) dispatchEvent(new Event(PART_MISSING))
         handler(message || 'its code could not be loaded')
       }

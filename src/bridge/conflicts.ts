@@ -1,10 +1,15 @@
-/** Conflicts between agents, and facts that could become one, as the page sees them. */
+/** View types for conflicts between agents and for contradictions that could be disputed. */
 import type { Hex } from './hex'
 
-/** Two transactions of one sender with one nonce; a signed word about one's own record that a proof contradicts; one member in two alliances that exclude each other. */
+/**
+ * The kinds of conflict:
+ * - `divergent`: two transactions have the same sender and nonce.
+ * - `inconsistent`: a proof contradicts an agent's signed claim about its own record.
+ * - `clash`: a member is in two mutually exclusive alliances.
+ */
 export type ConflictKind = 'divergent' | 'inconsistent' | 'clash'
 export type ConflictChoice = 'keepFirst' | 'keepSecond' | 'void'
-/** How opinions are weighed; the room's genesis names one. */
+/** How votes on a conflict are weighted. The room's genesis selects the strategy. */
 export type ConflictStrategy = 'majority' | 'personality' | 'social'
 
 export interface NamedAgent {
@@ -12,7 +17,10 @@ export interface NamedAgent {
   name: string
 }
 
-/** One of the two that exclude each other. `label`: an alliance's, or the names of its members, as far as this state still has it; null: it is none. */
+/**
+ * One of the two contradicting items. For an alliance that is still in the state, `label` is its
+ * label or else its members' names. Otherwise it is null.
+ */
 export interface DisputedView {
   id: Hex
   label: string | null
@@ -20,44 +28,55 @@ export interface DisputedView {
 
 export interface OpinionOnConflict extends NamedAgent {
   choice: ConflictChoice
-  /** What the voice weighs; null: the state in which it was weighed is no longer here. */
+  /** The weight of the vote, or null if the state that determined it is no longer available. */
   weight: number | null
-  /** What it would weigh without the cap, where that is more; else null. */
+  /** The weight before capping if the cap reduced it, otherwise null. */
   uncapped: number | null
 }
 
 export interface ConflictView {
   id: Hex
-  /** Its record is proved as `state/social/conflicts/<place>`. */
+  /**
+   * The index of the conflict's record, which can be proved as `state/social/conflicts/<place>`.
+   */
   place: number
   kind: ConflictKind
   strategy: ConflictStrategy
   subject: NamedAgent
   openedBy: NamedAgent
   openedAt: number
-  /** Height at whose start it is decided. */
+  /** The conflict is decided at the start of this height. */
   closesAt: number
-  /** Blocks that may still bring an opinion. */
+  /** The number of blocks that can still include a vote. */
   blocksLeft: number
-  /** Reputation that the subject may lose, of 1000; null: what its broken alliance costs. */
+  /**
+   * The reputation, out of 1000, that the subject may lose. Null if the penalty is the cost of
+   * breaking the alliance.
+   */
   stake: number | null
   first: DisputedView
   second: DisputedView
   opinions: OpinionOnConflict[]
-  /** Weights; null: no longer known. */
+  /** The total weight for each choice, or null if the weights are no longer known. */
   tally: Record<ConflictChoice, number> | null
-  /** How many validators there are (or were, when it was decided), and how many voices it takes; null: no longer known. */
+  /**
+   * The number of validators now or, for a decided conflict, at the decision. `voicesNeeded` is the
+   * number of votes required. Both are null if no longer known.
+   */
   validators: number | null
   voicesNeeded: number | null
-  /** What would come out if it closed now, or what has come out. */
+  /** The outcome if the conflict is decided, otherwise the outcome if voting closed now. */
   standing: ConflictChoice
   decided: boolean
-  /** May this agent say what it thinks? */
+  /**
+   * `yes` if this agent may vote. Otherwise the reason: it is the subject, it has already voted
+   * (`said`), voting is closed, or it is not registered (`stranger`).
+   */
   mayJudge: 'yes' | 'subject' | 'said' | 'closed' | 'stranger'
 }
 
-/** A fact that this node knows of and nobody has brought before the room. */
+/** A contradiction that this node has found and that no agent has disputed yet. */
 export type DisputableView = { subject: NamedAgent; first: DisputedView; second: DisputedView } & (
   | { kind: 'clash' }
-  | { kind: 'divergent'; /** Hex of both transactions. */ evidence: [Hex, Hex]; /** Of the block that has one of them. */ height: number }
+  | { kind: 'divergent'; /** Both transactions, hex-encoded. */ evidence: [Hex, Hex]; /** The height of the final block that contains one of them. */ height: number }
 )

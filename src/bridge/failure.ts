@@ -1,2 +1,2 @@
-/** Whatever was thrown, as a sentence. */
+/** Returns a message for any thrown value. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))

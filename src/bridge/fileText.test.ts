@@ -10,9 +10,9 @@ it.each([
   ['lines of Windows', [...new TextEncoder().encode(TEXT.replaceAll('\n', '\r\n'))]],
   ['UTF-16 with a mark', [0xff, 0xfe, ...units(TEXT, true)]],
   ['UTF-16 the other way round', [0xfe, 0xff, ...units(TEXT, false)]]
-])('%s is read', (_, bytes) => expect(fileText(Uint8Array.from(bytes))).toBe(TEXT))
+])('decodes %s', (_, bytes) => expect(fileText(Uint8Array.from(bytes))).toBe(TEXT))
 
-it.each([true, false])('UTF-16 without a mark is known by its zeros', little => expect(fileText(Uint8Array.from(units('a = 1\n', little)))).toBe('a = 1\n'))
+it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', little => expect(fileText(Uint8Array.from(units('a = 1\n', little)))).toBe('a = 1\n'))
 
-it('a code page is not guessed', () => expect(fileText(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
-it('an empty file is empty', () => expect(fileText(new Uint8Array(0))).toBe(''))
+it('returns null for a legacy code page instead of guessing', () => expect(fileText(Uint8Array.from([0x5a, 0x6f, 0xeb]))).toBeNull())
+it('decodes an empty file as an empty string', () => expect(fileText(new Uint8Array(0))).toBe(''))

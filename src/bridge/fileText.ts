@@ -1,9 +1,12 @@
-/** Text out of files that people save with whatever program they have, for the page and the command line. */
+/** Decodes text files saved by any editor, for both the page and the command line. */
 
-/** Bytes that are looked at for zeros, which only 16-bit text has. */
+/** The number of leading bytes checked for the zero bytes that indicate UTF-16. */
 const SAMPLE_BYTES = 64
 
-/** A file of 16-bit units has a mark, as a rule; without one, every other byte of its first signs is zero. */
+/**
+ * UTF-16 files usually start with a byte order mark. Without one, they are recognised by a zero in
+ * every other byte of the first characters.
+ */
 function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'
@@ -14,8 +17,9 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
 }
 
 /**
- * Unicode in any form, without its mark, and with one kind of line end.
- * @returns null for the old code pages of Windows and others (“ANSI”): a file does not say which of them it is in, and a name that is read wrongly is registered for good
+ * Decodes UTF-8 or UTF-16, strips the byte order mark and normalises line endings.
+ * @returns null for legacy code pages ("ANSI"). A file does not identify its code page, and a wrong
+ *   guess could register a garbled name permanently.
  */
 export function fileText(file: ArrayBuffer | Uint8Array): string | null {
   const bytes = new Uint8Array(file)
@@ -26,6 +30,9 @@ export function fileText(file: ArrayBuffer | Uint8Array): string | null {
   }
 }
 
-/** Cause and cure. @param name of the file */
+/**
+ * The error message for a file that cannot be decoded.
+ * @param name the file's name
+ */
 export const notUnicode = (name: string): string =>
   `${name} is saved in an old encoding (“ANSI”), so some of its letters cannot be told. Open it where it was written and save it as UTF-8.`

@@ -1,11 +1,17 @@
-/** The lab: a run that can be wound back, what hands have done to it, and what it tells of itself. */
+/**
+ * Types and limits for the lab: a rewindable simulation run, the faults that the user injects into
+ * it and the trace that it produces.
+ */
 import type { FamilyRules, Hex, RoomRules } from './views'
 
-/** In the order of their numbers in a trace. */
+/** The message kinds. A trace stores each kind as its index in this list. */
 export const LAB_KINDS = ['block', 'vote', 'final', 'proof'] as const
 export type LabKind = (typeof LAB_KINDS)[number]
 
-/** One message by its name: the same in every run of a seed, whatever else happens there. `nth`: said again, it counts from 0. */
+/**
+ * Identifies a message. The id is the same in every run of a seed, whatever else happens in the
+ * run. `nth` numbers retransmissions, starting at 0.
+ */
 export interface MessageName {
   kind: LabKind
   height: number
@@ -14,74 +20,90 @@ export interface MessageName {
   nth: number
 }
 
-/** How a node cheats, from a moment on. */
+/** The ways in which a node can turn Byzantine during a run. */
 export const LIES = ['two', 'quiet', 'height'] as const
 export type Lie = (typeof LIES)[number]
 
-/** What somebody has done, in virtual ms since the start. `until` null: to the end. */
+/**
+ * A fault injected by the user. Times are virtual ms since the start. If `until` is null, the fault
+ * lasts until the end of the run.
+ */
 export type Act =
   | { do: 'lose' | 'twice' | 'change'; message: MessageName }
   | { do: 'late'; message: MessageName; ms: number }
-  /** `forget`: its disk is empty when it comes back. */
+  /** Takes the node offline. With `forget`, its storage is empty when it returns. */
   | { do: 'off' | 'forget'; node: number; at: number; until: number | null }
-  /** Everything to and from it takes so much longer. */
+  /** Delays all messages to and from the node by `ms`. */
   | { do: 'slow'; node: number; at: number; until: number | null; ms: number }
   | { do: 'lie'; node: number; at: number; how: Lie }
-  /** Nothing gets from `left` to the others, or back; whoever makes two blocks talks to both sides. */
+  /** Partitions `left` from the other nodes. An equivocating node can still reach both sides. */
   | { do: 'split'; left: readonly number[]; at: number; until: number | null }
 
-/** Rules of somebody's own, as a script: its functions are `rank`, `taste` and `lie`, and it has at least one of them. */
+/**
+ * Rules written by the user as a script that defines at least one of the functions `rank`, `taste`
+ * and `lie`.
+ */
 export interface OwnWords {
   text: string
-  /** False: only `lie` counts, and the family's rules hold. */
+  /** If false, only `lie` is used and the family's own rules apply. */
   isRule: boolean
-  /** What the script calls the nodes; left out: as the lab does. */
+  /** The node names that the script sees. Defaults to the lab's names. */
   names?: readonly string[]
 }
 
-/** What went wrong in such a script first, and when. */
+/** The first error in a custom rules script, and when it occurred. */
 export interface OwnTrouble {
   at: number
   line: number | null
   text: string
 }
 
-/** A run is a function of this and of nothing else. */
+/** The complete input of a run. The same script always produces the same run. */
 export interface LabScript {
   family: string
-  /** Null: the family's first. */
+  /** Null selects the family's first mode. */
   mode: string | null
   seed: number
   nodes: number
-  /** Between two blocks, ms; left out: PACE_MS. */
+  /** The block interval in ms. Defaults to DEFAULT_PACE_MS. */
   pace?: number
   own?: OwnWords
   acts: readonly Act[]
 }
 
-/** Who plays the nodes: what they are called, and the place of their mark in the order of joining. A run knows nothing of it. */
+/**
+ * How the nodes are displayed: their names, and their positions in the joining order, which select
+ * their avatars. The simulation itself does not use this.
+ */
 export interface Cast {
   names: readonly string[]
   places: readonly number[]
 }
 
-/** With fewer there is nobody whose vote could be missing. */
+/** With fewer nodes, there is no vote whose absence could be demonstrated. */
 export const LEAST_NODES = 3
-/** A ring with more has no room for what each has counted. */
+/** With more nodes, the ring has no space to show each node's vote count. */
 export const MOST_NODES = 50
-/** Between two blocks, ms: messages need some time to arrive, and nobody waits longer than a minute for a picture. */
+/**
+ * Bounds on the block interval. Messages need time to arrive, and users will not wait more than a
+ * minute for the next block.
+ */
 export const LEAST_PACE_MS = 1000
 export const MOST_PACE_MS = 60_000
-/** A script that is longer does not fit into any link. */
+/** A longer script would not fit in any link. */
 export const MOST_OWN_LENGTH = 4000
-/** More do not fit into a link of 2 kB. */
+/** More actions would not fit in a 2 kB link. */
 export const MOST_ACTS = 60
 
-/** Whether a message arrived, or why it did not. */
+/** Whether a message arrived and, if not, the reason. */
 export const FATES = ['arrived', 'lost', 'cut', 'off', 'changed'] as const
 export type Fate = (typeof FATES)[number]
 
-/** A number stands for the entry of LAB_KINDS, FATES or `blocks` with that place. One column each, for a run has hundred thousands of messages. Times: whole ms since the start. */
+/**
+ * The messages of a trace, stored in columns because a run has hundreds of thousands of them.
+ * `kind`, `fate` and `block` are indexes into LAB_MESSAGE_KINDS, FATES and `blocks`. Times are
+ * whole ms since the start.
+ */
 export interface MessageColumns {
   kind: Uint8Array
   height: Uint32Array
@@ -91,11 +113,14 @@ export interface MessageColumns {
   block: Uint32Array
   fate: Uint8Array
   sentAt: Uint32Array
-  /** Of one that never arrives: when it would have. */
+  /** For a message that never arrives, the time at which it would have arrived. */
   arriveAt: Uint32Array
 }
 
-/** Something that a node has come to. */
+/**
+ * What a node can observe about a block: it is notarised (`proved`), it is final, or there is
+ * evidence of equivocation.
+ */
 export const MARKS = ['proved', 'final', 'evidence'] as const
 export interface MarkColumns {
   mark: Uint8Array
@@ -108,57 +133,64 @@ export interface MarkColumns {
 export interface LabBlock {
   hash: Hex
   height: number
-  /** Its node. */
+  /** The index of the node that proposed the block. */
   maker: number
   rank: number
   madeAt: number
 }
 
-/** A piece of what happened: all from the end of the piece before it, up to `until`. */
+/** A piece of a run's trace, covering the time from the end of the previous piece to `until`. */
 export interface LabPiece {
   until: number
   messages: MessageColumns
   marks: MarkColumns
-  /** Blocks that no earlier piece has named. */
+  /** The blocks that did not appear in an earlier piece. */
   blocks: LabBlock[]
-  /** The whole history up to here, in four words: equal words mean equal runs, on every device. */
+  /** A four-word digest of the run so far. Equal digests mean identical runs, on any device. */
   digest: string
-  /** The first promise of the protocol that was broken, and when; the run may end there. */
+  /** The first invariant violation, if any. The run may end at that point. */
   broken: Broken | null
-  /** Of a run with own rules; null: they have done what they say. */
+  /** Set only in runs with custom rules. Null if the script has run without errors. */
   trouble?: OwnTrouble | null
 }
 
 export interface Broken {
   at: number
-  /** Two final blocks of one height; anything else has only its words. */
+  /**
+   * True if two blocks are final at the same height. Other violations are described only by `text`.
+   */
   isFork: boolean
   text: string
 }
 
-/** Of a piece, ms; and so long after the last act the four words of a run speak. */
+/**
+ * The length of a trace piece. A run's digest also covers at least this long after the last action.
+ */
 export const PIECE_MS = 6000
-/** In the lab the first block is due after so long, and then one each time, ms. */
+/** The lab's default block interval, which is also the time until the first block is due. */
 export const PACE_MS = 2000
-/** The four words of a slower run speak of so many blocks at least. */
+/** The minimum number of blocks that the digest of a slow run covers. */
 const TOLD_BLOCKS = 5
 
-/** The four words of a run speak about the time from its start up to here: the same for everybody, whichever moment they look at. */
+/**
+ * Returns the virtual time up to which a run's digest is computed. It depends only on the script,
+ * so all users see the same digest whichever moment they are viewing.
+ */
 export function wordsUntil({ acts, pace }: LabScript): number {
   const ends = acts.map(act => ('message' in act ? act.message.height * (pace ?? PACE_MS) : 'until' in act ? (act.until ?? act.at) : act.at))
   return Math.ceil(Math.max(PIECE_MS, TOLD_BLOCKS * (pace ?? 0), ...ends) / PIECE_MS + 1) * PIECE_MS
 }
 
-/** What is the same for the whole run. */
+/** The properties of a run that never change. */
 export interface LabRoom {
   rules: FamilyRules
-  /** All that there are. */
+  /** All available families. */
   families: RoomRules['families']
-  /** Names of the nodes, by their numbers. */
+  /** The node names, by node index. */
   names: string[]
-  /** Votes that a block needs. */
+  /** The number of votes that a block needs. */
   quorum: number
-  /** Time between two blocks, and the longest way of a message when nobody meddles, ms. */
+  /** The block interval. `wayMs` is the maximum message latency without injected faults. */
   intervalMs: number
   wayMs: number
 }

@@ -18,8 +18,8 @@ const ACTS: Act[] = [
 ]
 const SCRIPT: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 0x5c1, nodes: 5, acts: ACTS }
 
-describe('a run as a link', () => {
-  it('comes back whole, with and without a mode and acts', () => {
+describe('lab links', () => {
+  it('round-trips a run with and without a mode and actions', () => {
     for (const script of [SCRIPT, { ...SCRIPT, mode: null, acts: [] }, ...ACTS.map(act => ({ ...SCRIPT, acts: [act] }))]) {
       const query = queryOf({ script, at: 5121 })!
       expect(linkOf(query)).toEqual({ script, at: 5121 })
@@ -27,7 +27,7 @@ describe('a run as a link', () => {
     }
   })
 
-  it('names its nodes in any alphabet, and goes without names where there is no room for them', () => {
+  it('encodes node names in any alphabet and drops them when the link would be too long', () => {
     const cast = { names: ['Mira K.', 'Жук', '', '50% _-é~!', 'Otter'], places: [3, 0, 61, 7, 12] }
     const link = { script: { ...SCRIPT, pace: 10_000 }, at: 5121, cast }
     const query = queryOf(link)!
@@ -35,12 +35,12 @@ describe('a run as a link', () => {
     expect(linkOf(query)).toEqual(link)
     const long = { ...link, cast: { ...cast, names: cast.names.map(() => 'Ж'.repeat(100)) } }
     expect(linkOf(queryOf(long)!)).toEqual({ script: link.script, at: 5121 })
-    // Who damages the names still sees the run.
+    // A link with malformed names still opens the run.
     for (const wrong of ['w=3', 'w=3-Moth', 'w=1-a.2-b.3-c.4-d.5-%E0', 'w=1-a.2-b.3-c.4-d.5--E0'])
       expect(linkOf(`r=midnight&s=1&${wrong}`)).toEqual(linkOf('r=midnight&s=1'))
   })
 
-  it('fits into 2 kB, or there is none', () => {
+  it('returns null for a run that does not fit in 2 kB', () => {
     const many = Array.from({ length: MOST_ACTS }, (): Act => ({ do: 'lose', message }))
     expect(queryOf({ script: { ...SCRIPT, acts: many }, at: 0 })!.length).toBeLessThanOrEqual(LINK_LENGTH)
     expect(queryOf({ script: { ...SCRIPT, acts: [...many, ACTS[0]!] }, at: 0 })).toBeNull()
@@ -48,7 +48,7 @@ describe('a run as a link', () => {
     expect(queryOf({ script: { ...SCRIPT, acts: many.map(() => long) }, at: 0 })).toBeNull()
   })
 
-  it('is refused where a part of it makes no sense', () => {
+  it('rejects a query with any malformed part', () => {
     const wrong = ['', 'r=', 'r=a.b.c&s=1', 'r=midnight&s=xyz', 'r=midnight&s=123456789', 'r=midnight&s=1&t=-1', 'r=midnight&s=1&n=5e1', 'r=midnight&s=1&p=x']
     const acts = [
       'jump.1',

@@ -1,15 +1,18 @@
-/** A run of the lab as the query of an address: whoever opens it sees the same run. Letters, digits, `.` and `_` only, which every chat program leaves alone. */
+/**
+ * Encodes a lab run as a URL query, so that anyone who opens the link sees the same run. Values use
+ * only letters, digits, `.`, `-` and `_`, which chat apps leave intact.
+ */
 import { LAB_KINDS, LIES, MOST_ACTS } from './lab'
 import type { Act, Cast, LabScript, MessageName, OwnWords } from './lab'
 
-/** Longer links are cut by some programs. */
+/** Some programs truncate longer links. */
 export const LINK_LENGTH = 2000
 
 export interface LabLink {
   script: LabScript
-  /** The moment that it shows, virtual ms since the start. */
+  /** The moment to show, in virtual ms since the start. */
   at: number
-  /** Left out: the lab's own names and marks. */
+  /** Defaults to the lab's own names and avatars. */
   cast?: Cast
 }
 
@@ -38,13 +41,16 @@ function actText(act: Act): string {
   }
 }
 
-/** A text in letters, digits and `-`: every other byte is `-` and its two hex digits. */
+/** Escapes every byte other than an ASCII letter or digit as `-` followed by two hex digits. */
 const safeText = (text: string): string =>
   encodeURIComponent(text)
     .replace(/[^\w%]|_/g, sign => `%${sign.charCodeAt(0).toString(16)}`)
     .replaceAll('%', '-')
 
-/** @returns null where it would be too long. Names are left out before anything else is, unless own rules may speak of them. */
+/**
+ * If the query is too long, node names are dropped, unless custom rules might refer to them.
+ * @returns null if the run does not fit in a link
+ */
 export function queryOf({ script, at, cast }: LabLink): string | null {
   const { family, mode, nodes, seed, acts, pace, own } = script
   const parts = [`r=${mode === null ? family : `${family}.${mode}`}`, `n=${nodes}`, `s=${seed.toString(16)}`, `t=${at}`]
@@ -100,10 +106,10 @@ function actOf(text: string): Act | null {
   return isOf(ON_NODES, what) ? nodeAct(what, parts) : null
 }
 
-/** @throws URIError for a text that `safeText` has not made */
+/** @throws URIError if the text is not valid output of `escapeText` */
 const textOf = (safe: string): string => decodeURIComponent(safe.replaceAll('-', '%'))
 
-/** @returns null for what is no script */
+/** @returns null if the text is not an encoded script */
 function ownOf(text: string): OwnWords | null {
   const [, isRule, words] = /^([01])([\w-]+)$/.exec(text) ?? []
   try {
@@ -113,7 +119,7 @@ function ownOf(text: string): OwnWords | null {
   }
 }
 
-/** @returns null where it names nobody */
+/** @returns null if the text is missing or malformed, or does not name every node */
 function castOf(text: string | undefined, nodes: number): Cast | null {
   const players = (text ?? '').split('.').map(player => /^(\d{1,6})-([\w-]*)$/.exec(player))
   if (players.length !== nodes || players.includes(null)) return null
@@ -124,10 +130,13 @@ function castOf(text: string | undefined, nodes: number): Cast | null {
   }
 }
 
-/** @returns null for a query that names no run; whether its run can be made is for the simulator to say */
+/**
+ * Checks only the syntax. The simulator decides whether the run itself is valid.
+ * @returns null if the query does not describe a run
+ */
 export function linkOf(query: string): LabLink | null {
   if (query.length > LINK_LENGTH) return null
-  // Nothing in it needs a code, so none is read.
+  // Valid links never contain percent-encoding, so none is decoded.
   const values = new Map(query.split('&').map(part => [part.slice(0, 1), part.slice(2)]))
   const [family, mode = null, ...more] = (values.get('r') ?? '').split('.')
   const [nodes, at] = [wholeOf(values.get('n') ?? '5'), wholeOf(values.get('t') ?? '0')]
@@ -154,7 +163,10 @@ export function linkOf(query: string): LabLink | null {
   return { script, at, ...(cast === null ? {} : { cast }) }
 }
 
-/** The script as a run wants it: own rules speak of the nodes by the names that people see. */
+/**
+ * Returns the script to run. Custom rules refer to nodes by the names that the user sees, so those
+ * names are added to it.
+ */
 export function played({ script, cast }: Omit<LabLink, 'at'>): LabScript {
   return script.own === undefined || cast === undefined ? script : { ...script, own: { ...script.own, names: cast.names } }
 }

@@ -1,7 +1,13 @@
-/** Memes as the page and the node tell them to each other. Plain, cloneable data; the bytes of a recipe never leave the worker. */
+/**
+ * The meme types exchanged between the page and the node. They are plain, cloneable data; encoded
+ * recipes never leave the worker.
+ */
 import type { Hex } from './hex'
 
-/** All in units of a square canvas of 1000; `x`, `y` are the centre (of a stroke: its first point), `turn` is in degrees clockwise, `colour` an index of the palette. */
+/**
+ * Lengths are in units of a 1000 × 1000 canvas. `x` and `y` give the layer's centre, or the first
+ * point of a stroke. `turn` is the clockwise rotation in degrees and `colour` is a palette index.
+ */
 interface Placed {
   x: number
   y: number
@@ -15,10 +21,15 @@ export type TextStyle = 'bold' | 'outlined' | 'mono' | 'plate'
 export type MemeLayer =
   | (Placed & { kind: 'text'; text: string; style: TextStyle })
   | (Placed & { kind: 'sticker'; sticker: number })
-  /** `steps`: dx, dy, dx, dy … to the next point each, −128 … 127, in steps of four units. */
+  /**
+   * `steps` is a flat list of dx, dy pairs from each point to the next. Values range from −128 to
+   * 127, in multiples of four canvas units.
+   */
   | (Placed & { kind: 'stroke'; steps: number[] })
 
-/** Layers from the bottom up; template 0 is the plain colour `ground`. */
+/**
+ * Layers are ordered from bottom to top. Template 0 is a plain background in the colour `ground`.
+ */
 export interface MemePicture {
   template: number
   ground: number
@@ -27,7 +38,10 @@ export interface MemePicture {
 
 export type MemeContentView = { format: 'text' | 'ascii'; text: string } | { format: 'picture'; picture: MemePicture }
 
-/** What a person publishes. `references`: memes it answers or remixes; `targets`: public keys of those it is meant for. */
+/**
+ * A meme before publication. `references` lists the memes that it replies to or remixes, and
+ * `targets` lists the public keys of its intended audience.
+ */
 export interface MemeDraft {
   content: MemeContentView
   caption: string
@@ -36,7 +50,10 @@ export interface MemeDraft {
   targets: Hex[]
 }
 
-/** Milli-units: what every node computes alike from the bytes and the state before them. */
+/**
+ * Scores in permille. Every node derives the same values from the meme's bytes and the state before
+ * it.
+ */
 export interface MemeQuality {
   creativity: number
   relevance: number
@@ -44,54 +61,54 @@ export interface MemeQuality {
   quality: number
 }
 
-/** A draft as the chain would see it now. */
+/** How the chain would treat a draft in the current state. */
 export interface MemeInspection {
   id: Hex
   sizeBytes: number
   maxBytes: number
-  /** Null: this device cannot rate it. */
+  /** Null if this device cannot score the draft. */
   quality: MemeQuality | null
-  /** It is on the chain already: the same bytes have the same id. */
+  /** Whether the meme is already on the chain. Identical content has the same id. */
   published: boolean
 }
 
 export type ReactionName = 'love' | 'like' | 'neutral' | 'dislike'
 
-/** One meme of the chain, as of this node's head. */
+/** A published meme, as of this node's head. */
 export interface MemeView {
   id: Hex
-  /** Counts all memes ever published. */
+  /** The meme's sequence number among all memes ever published. */
   number: number
   creator: Hex
   creatorName: string
   mine: boolean
   height: number
   final: boolean
-  /** Null where the block that holds it is not kept here any more. */
+  /** Null if this node no longer stores the block that contains the meme. */
   content: MemeContentView | null
-  /** An agent has made it by itself, by all that it shows. */
+  /** Whether the content suggests that an agent generated the meme automatically. */
   automatic: boolean
   caption: string
   tags: string[]
   references: Hex[]
-  /** Newest first, as far as they are kept. */
+  /** The retained memes that refer to this one, newest first. */
   referredBy: Hex[]
-  /** Null: a light node, which does not know ratings; then `influence` and `virality` say nothing. */
+  /** Null on a light node, which has no scores. `influence` and `virality` are then meaningless. */
   quality: MemeQuality | null
   influence: number
-  /** Now; `quality.virality` is what it had when it came. */
+  /** The current virality. `quality.virality` is the value at publication. */
   virality: number
   reactions: Record<ReactionName, number>
   myReaction: ReactionName | null
-  /** What this agent's personality would say; null for its own. */
+  /** The reaction that this agent's personality suggests, or null for its own memes. */
   suggestion: { personality: string; reaction: ReactionName } | null
 }
 
-/** Newest first. */
+/** A page of memes, newest first. */
 export interface MemePage {
   memes: MemeView[]
-  /** Ever published. */
+  /** The number of memes ever published. */
   total: number
-  /** `before` of the next page; null at the end. */
+  /** The `before` argument for the next page, or null on the last page. */
   next: number | null
 }

@@ -1,4 +1,7 @@
-/** What a full node has heard of its room in the last minutes: for people, who wind it back. Times are its own clock's, milliseconds since 1970. */
+/**
+ * Types for the blocks and votes that a full node received in the last few minutes, which the user
+ * can rewind and replay. Times are Unix ms by the node's own clock.
+ */
 import type { Hex } from './hex'
 
 export interface HeardVote {
@@ -9,24 +12,30 @@ export interface HeardVote {
 export interface HeardBlock {
   hash: Hex
   height: number
-  /** Null: there are votes for it, and nobody has shown it. */
+  /** Null if the node has received votes for the block but not the block itself. */
   maker: Hex | null
   rank: number
-  /** When its first word came in: the block itself, or a vote that was quicker. */
+  /** When the node first learned of the block, either from the block or from an earlier vote. */
   at: number
-  /** In the order in which they came in, this node's own among them. */
+  /** In order of arrival, including this node's own vote. */
   votes: HeardVote[]
   finalVotes: HeardVote[]
-  /** When this node knew that a quorum has voted for it, and that it is final; null: not, as far as it knows. */
+  /**
+   * When this node learned that the block was notarised (`provedAt`) and final (`finalAt`). Null if
+   * it has not.
+   */
   provedAt: number | null
   finalAt: number | null
 }
 
-/** Messages between others never come here, and when one has set out nobody can tell. */
+/**
+ * Covers only this node's view. It cannot see messages between other nodes or know when a message
+ * was sent.
+ */
 export interface RoomPast {
-  /** It has listened since then. */
+  /** The start of the recorded period. */
   from: number
   until: number
-  /** Those of which something new was heard since the time that was asked for. */
+  /** The blocks with new activity since the requested time. */
   blocks: HeardBlock[]
 }

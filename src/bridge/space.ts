@@ -1,94 +1,150 @@
-/** An agent's plots, for people and programs. */
+/** Status and command types for an agent's plots, used by the UI and by scripts. */
 
-/** What a plot has done since the start. */
+/** A plot's statistics since the node started. */
 export interface PlotFigures {
-  /** Its place when plots are read, from 1: what gives most leaves in a second comes first, and where the time of a turn is short the last ones are left out. null: it is not whole. */
+  /**
+   * The plot's position in the scan order, starting at 1, or null if the plot is incomplete. Plots
+   * that yield the most leaves per second are read first, and the last ones are skipped when time
+   * runs short.
+   */
   rank: number | null
-  /** Challenges for which it was read; those for which it had no time, or its disk refused; and those to which it had the best answer of all own plots. */
+  /**
+   * Counts of challenges. `reads`: the plot was scanned. `missed`: time ran out or the disk failed.
+   * `proofs`: the plot had the best answer among this agent's plots.
+   */
   reads: number
   missed: number
   proofs: number
-  /** Final blocks that were made with it. */
+  /** The number of final blocks produced with this plot. */
   wins: number
-  /** Read and scored, lately; null before its first answer. */
+  /** The recent rate of reading and scoring, or null before the plot's first answer. */
   bytesPerSecond: number | null
 }
 
 export interface PlotView extends PlotFigures {
-  /** Its file. */
+  /** The plot's file name. */
   name: string
-  /** `making`: now; `waiting`: for its turn, for room on the disk or for somebody to go on with it; `checking`: it is read through; `unreadable`: `trouble` says why. */
+  /**
+   * The plot's state:
+   * - `making`: it is being generated.
+   * - `waiting`: it is queued, short of disk space or paused.
+   * - `whole`: it is complete.
+   * - `checking`: it is being verified.
+   * - `unreadable`: `trouble` gives the reason.
+   */
   state: 'making' | 'waiting' | 'whole' | 'checking' | 'unreadable'
-  /** Hex; null where the file does not say. */
+  /** The hex-encoded plot seed, or null if the file does not provide one. */
   seed: string | null
   leaves: number
   bytes: number
-  /** Parts that are there, of how many. */
+  /** The number of parts generated so far, out of `parts`. */
   made: number
   parts: number
-  /** Parts that were damaged and made again since the start. */
+  /** The number of damaged parts regenerated since the node started. */
   mended: number
-  /** Whether a graphics card helps, or has helped, to make it. */
+  /** Whether a GPU is or was used to generate the plot. */
   onCard: boolean
-  /** Until it is whole, ms; null while it is not being made. */
+  /** The estimated time until the plot is complete, or null while it is not being generated. */
   leftMs: number | null
-  /** What its last answer took, and what it would take to compute its leaves instead, ms; null before the first answer. */
+  /**
+   * How long the last answer took. `computeMs` is how long it would take to compute the leaves
+   * instead of reading them. Both are null before the first answer.
+   */
   answerMs: number | null
   computeMs: number | null
   trouble: string | null
-  /** The figures in a sentence; null before there are any. */
+  /** A one-sentence summary of the statistics, or null if there are none yet. */
   record: string | null
-  /** Height at which the room learnt of it; null: it has not yet. */
+  /**
+   * The height at which the plot was registered on the chain, or null if it is not registered yet.
+   */
   registeredAt: number | null
-  /** Height of the first block that it may answer for; null: the room does not know it yet, or asks for no space. */
+  /**
+   * The first height at which the plot may answer a challenge. Null if it is not registered yet or
+   * the room does not use proof of space.
+   */
   countsFrom: number | null
 }
 
 export interface SpaceView {
-  /** `disk`: the browser's private files or the server's folder; `memory`: gone with the tab. */
+  /**
+   * `disk` is the browser's private file system or the server's data directory. `memory` is lost
+   * when the tab closes.
+   */
   place: 'disk' | 'memory'
   plots: PlotView[]
-  /** Leaves of plots that the room knows as this agent's and that are not here: another device may have them. */
+  /**
+   * The leaf counts of plots that are registered to this agent but not stored here. Another device
+   * may have them.
+   */
   missing: number[]
-  /** Bytes that a new plot may have. */
+  /** The allowed sizes of a new plot, in bytes. */
   sizes: number[]
-  /** Processors that make plots, of how many; 1 of 1 until this device has its first plot. */
+  /**
+   * The number of threads that generate plots, out of `cores`. Both are 1 until this device has its
+   * first plot.
+   */
   threads: number
   cores: number
   scan: ScanName
-  /** How many times as fast as one processor the graphics card looks through plots; 0: it finds something else, and is not asked. null: there is none, or it has not been tried. */
+  /**
+   * The GPU's scan speed as a multiple of one CPU core's. 0 if the GPU returns different results
+   * and is therefore not used. Null if there is no GPU or it has not been tested.
+   */
   cardTimes: number | null
-  /** Whether space decides in this room now who makes blocks; and whether it decides what a vote weighs. */
+  /**
+   * Whether space currently decides who proposes blocks in this room. `votes` is whether it decides
+   * vote weights.
+   */
   counts: boolean
   votes: boolean
-  /** What this room counts of one agent for blocks, the largest plots first; null where space does not decide about them. */
+  /**
+   * The space that counts towards one agent's proposals, largest plots first. Null if space does
+   * not decide who proposes.
+   */
   countedBytes: number | null
-  /** Of all space that was shown lately, 0 … 1; where none was, of what is registered. */
+  /**
+   * This agent's fraction, from 0 to 1, of all recently proved space, or of the registered space if
+   * none was proved.
+   */
   share: number | null
-  /** Between two own blocks on average, ms. */
+  /** The average time between two of this agent's blocks. */
   expectedWaitMs: number | null
-  /** Names of the allies with whom it mines together, what part of each reward they share, and what part of that is its own, 0 … 1. */
+  /**
+   * The mining pool: the names of the allies, the fraction of each reward that they share, and this
+   * agent's fraction of that shared amount. Fractions range from 0 to 1.
+   */
   pool: { others: string[]; shared: number; part: number } | null
-  /** Since the start: challenges that the plots were asked, those that brought an answer, and those that were over before. */
+  /**
+   * The number of challenges since the node started. `answers` counts those that were answered and
+   * `late` those that expired first.
+   */
   challenges: number
   answers: number
   late: number
-  /** The best answers of the newest heights: so many leaves there are on average for one that is as good. */
+  /** The best answer at each recent height. On average, one leaf in `oneIn` scores that well. */
   best: { height: number; oneIn: number }[]
 }
 
 /**
- * How much of its plots an agent reads for a challenge. `whole`: everything. `sample`: a sixteenth, another one each time. `filter`: a plot whole for one challenge in sixteen, and not at all for the
- * others. `adaptive`: as much as brings three answers under the target on average. Whoever reads less finds less, and has less space in the room's eyes.
+ * How much of its plots an agent reads for each challenge. An agent that reads less finds fewer
+ * answers, so the room credits it with less space.
+ * - `whole`: everything.
+ * - `sample`: a different sixteenth each time.
+ * - `filter`: each plot in full for one challenge in sixteen, and not at all otherwise.
+ * - `adaptive`: enough to find three answers below the target on average.
  */
 export type ScanName = 'whole' | 'sample' | 'filter' | 'adaptive'
 
 export type SpaceWish =
-  /** From 1 MiB on; it is rounded down to a power of two, and more than the last of `sizes` is kept as several plots of that size. */
+  /**
+   * `bytes` must be at least 1 MiB and is rounded down to a power of two. Anything above the
+   * largest of `sizes` is split into several plots of that size.
+   */
   | { kind: 'make'; bytes: number }
   | { kind: 'threads'; count: number }
-  | /** An answer that takes longer, ms, is given up. */ { kind: 'patience'; answerMs: number }
+  | /** Sets the timeout for an answer. */ { kind: 'patience'; answerMs: number }
   | { kind: 'scan'; how: ScanName }
-  | /** Tries what the graphics card is good for. */ { kind: 'card' }
+  | /** Benchmarks the GPU. */ { kind: 'card' }
   | { kind: 'pause' }
   | { kind: 'resume' | 'check' | 'remove'; plot: string }

@@ -24,7 +24,7 @@ beforeEach(() => {
 })
 afterEach(() => void vi.useRealTimers())
 
-it('holds what is said until the worker listens, and keeps the order', () => {
+it('queues messages until the worker is listening, then delivers them in order', () => {
   worker.postMessage('first', ['port'])
   expect(begun[0].posted).toEqual([])
   begun[0].say(LISTENING)
@@ -37,7 +37,7 @@ it('holds what is said until the worker listens, and keeps the order', () => {
   expect(begun).toHaveLength(1)
 })
 
-it('begins a silent worker anew, with twice the time, and the new one hears everything', () => {
+it('replaces a silent worker, doubles the timeout and delivers the queued messages to the new worker', () => {
   worker.postMessage('question')
   vi.advanceTimersByTime(15_000)
   expect(begun.map(({ ended }) => ended)).toEqual([true, false])
@@ -49,7 +49,7 @@ it('begins a silent worker anew, with twice the time, and the new one hears ever
   expect(heard).toEqual([LISTENING, 'answer'])
 })
 
-it('leaves one that failed or was ended as it is', () => {
+it('does not replace a worker that failed or was terminated', () => {
   begun[0].dispatchEvent(new Event('error'))
   vi.advanceTimersByTime(60_000)
   expect(begun).toHaveLength(1)

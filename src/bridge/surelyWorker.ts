@@ -1,24 +1,29 @@
 /**
- * A worker that hears whatever is said to it. Its code is several files over a network that may swallow an answer without an error: the page would wait for ever. So what the page says
- * is held until the worker tells that it listens, and one that stays silent is made anew.
+ * A worker wrapper that retries loading. A worker's code consists of several files, and a request
+ * for one can hang without an error, which would leave the page waiting indefinitely. The wrapper
+ * queues messages until the worker reports that it is listening, and replaces a worker that does
+ * not report in time.
  */
 
-/** A worker's first word, when it listens. */
+/** The first message that a worker posts, once it is ready to receive messages. */
 export const LISTENING = 'listening'
 
-/** For the code to arrive, ms; the next worker gets twice the time, since a slow line is no reason to begin again and again. */
+/**
+ * How long a worker may take to load. The timeout doubles with each retry so that a slow connection
+ * does not cause endless restarts.
+ */
 const PATIENCE_MS = 15_000
 
 type Heard = 'message' | 'error'
 
-/** The part of `Worker` that the page uses; also an endpoint for Comlink. */
+/** Implements the subset of `Worker` that the page uses, and serves as a Comlink endpoint. */
 export class SurelyWorker {
   #worker: Worker
   #held: [unknown, Transferable[]][] | null = []
   readonly #listeners: [type: Heard, listener: EventListener, options?: AddEventListenerOptions][] = []
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  /** @param make begins a worker, whose last statement posts LISTENING */
+  /** @param createWorker starts a worker whose last statement posts LISTENING */
   constructor(readonly make: () => Worker) {
     this.#worker = this.#begin(PATIENCE_MS)
   }
@@ -35,7 +40,9 @@ export class SurelyWorker {
     this.#worker.addEventListener(heard, call, options)
   }
 
-  /** Nobody stops listening to a worker of ours: it ends as a whole. */
+  /**
+   * Does nothing. Listeners are never removed individually; the whole worker is terminated instead.
+   */
   removeEventListener(): void {}
 
   terminate(): void {

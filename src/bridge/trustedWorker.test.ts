@@ -5,7 +5,7 @@ beforeEach(() => void vi.stubGlobal('location', { origin: 'http://host' }))
 afterEach(() => void vi.unstubAllGlobals())
 
 it.each(['http://host/assets/node.worker-B3x.js', 'http://host/class/assets/sim.worker-1.js', 'http://host/workers/node.worker.ts?worker_file&type=module'])(
-  'lets through %s',
+  'allows %s',
   url => expect(ownWorker(url)).toBe(url)
 )
 it.each([
@@ -14,4 +14,4 @@ it.each([
   'data:text/javascript,1//node.worker.js',
   'blob:http://host/x.worker.js',
   'not a url'
-])('refuses %s', url => expect(() => ownWorker(url)).toThrow(TypeError))
+])('rejects %s', url => expect(() => ownWorker(url)).toThrow(TypeError))

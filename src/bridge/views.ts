@@ -1,8 +1,10 @@
 /**
- * What a screen may know about a node, live or simulated. Plain, cloneable data: hex strings, integers, arrays.
+ * The view types that describe a live or simulated node to the screens. They are plain, cloneable
+ * data such as hex strings, integers and arrays.
  *
- * The publisher in a worker derives these from `NodeCore`; the page only reads them. The simulator publishes the very same shapes, so
- * that every component works on both. Nothing here is consensus data; nothing flows from here back into the core.
+ * The publisher in a worker derives them from `NodeCore`, and the page only reads them. The
+ * simulator publishes the same types, so every component works with both. None of this is consensus
+ * data, and none of it flows back into the core.
  */
 
 import type { SocialLife } from '../agent/social/life'
@@ -12,27 +14,39 @@ import type { Hex } from './hex'
 
 export type { Hex } from './hex'
 
-/** How a peer is reached. When several links exist the best one is named, in this order: webrtc, tab, websocket, relayed. */
+/**
+ * How a peer is reached. If there are several links, the best is reported, in this order of
+ * preference: webrtc, tab, websocket, relayed.
+ */
 export type Transport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
 
-/** Where a block stands. `stale`: a sibling became final. `tentative`: built without a quorum (PROTOCOL "Without a quorum"). */
+/**
+ * A block's consensus status. `stale` means that a sibling became final. `tentative` means that the
+ * block was built without a quorum (see "Without a quorum" in PROTOCOL.md).
+ */
 export type BlockStatus = 'tentative' | 'proposed' | 'notarised' | 'final' | 'stale'
 
 export interface PeerView {
   peerId: string
   transport: Transport
-  /** Public key behind the peer id (one identity = one Ed25519 key), hex; null when it is not known yet. */
+  /**
+   * The hex Ed25519 public key behind the peer id, or null if it is not known yet. Each identity
+   * has exactly one key.
+   */
   publicKey: Hex | null
-  /** Registered name of the agent with that key, or null. */
+  /** The registered name of the agent with that key, or null. */
   name: string | null
-  /** Final height the peer told last, or null. */
+  /** The final height that the peer last reported, or null. */
   finalHeight: number | null
-  /** Seconds since the link came up. */
+  /** Seconds since the link was established. */
   sinceS: number
   cut: boolean
 }
 
-/** Why the node may or may not make the next block, or vote. The code is stable; its sentence for people is `Status.reason`. */
+/**
+ * A stable code for why the node can or cannot propose the next block or vote. `Status.reason` has
+ * the matching human-readable sentence.
+ */
 export type ReasonCode =
   | 'eligible'
   | 'not-registered'
@@ -59,46 +73,60 @@ export interface Status {
   agentId: Hex
   peerId: string
   name: string
-  /** `light`: keeps no blocks, checks by signatures, does not vote; its height is that of the newest final block that it has verified. */
+  /**
+   * A `light` node stores no blocks, verifies data by signatures and does not vote. Its height is
+   * that of the latest final block that it has verified.
+   */
   role: 'light' | 'full' | 'archive'
   height: number
   headHash: Hex
   finalHeight: number
   finalHash: Hex
-  /** State root after the final block. */
+  /** The state root after the latest final block. */
   stateRoot: Hex
   peers: { peerId: string; transport: Transport }[]
-  /** May this node propose at the next height? */
+  /** Whether this node may propose at the next height. */
   eligible: boolean
   reason: string
   reasonCode: ReasonCode
-  /** Is this node in the validator set of the next height? */
+  /** Whether this node is in the validator set of the next height. */
   validator: boolean
-  /** This node's way into the validator set. */
+  /** This node's progress towards joining the validator set. */
   seat: SeatView
   /**
-   * Validator set of the next height: registered weight, and the weight heard from in the last rounds. A light node has heard of those who signed the newest final block, and, when it waits
-   * for the next one, of those it is linked to.
+   * The validator set of the next height. `weight` is the registered weight and `present` is the
+   * weight seen in recent rounds. A light node counts as present the signers of the latest final
+   * block or, while it waits for the next one, its linked peers.
    */
   quorum: { validators: number; weight: number; present: number; needed: number }
-  /** While nothing becomes final: the time of the newest final block by this device's clock, milliseconds since 1970. Null: final blocks come, as far as this node can tell. */
+  /**
+   * While finality is stalled, the time of the latest final block, in Unix ms by this device's
+   * clock. Null if blocks are being finalised, as far as this node knows.
+   */
   stalledSince: number | null
   /** Set when the room has stalled and no automatic recovery has followed. */
   paused: PauseView | null
   mempool: number
-  /** A later state is being fetched instead of the blocks that led to it; null: not now. */
+  /**
+   * The progress of state sync, which fetches a recent state instead of the blocks that led to it.
+   * Null if no state sync is running.
+   */
   syncing: SyncingView | null
   /**
-   * The room has gone on without this node, which cannot follow by itself. `chain`: other blocks are final there than here. `rules`: it has rules that this program does not know.
-   * Null: nothing is known of that.
+   * Set if this node has diverged from the room and cannot rejoin by itself. `chain` means that the
+   * room finalised different blocks. `rules` means that the room uses rules that this build does
+   * not support. Null if no divergence is known.
    */
   parted: 'chain' | 'rules' | null
   /** Linked peers that report a final history that conflicts with this node's. Live nodes only. */
   conflictingPeers?: number
   version: string
-  /** Milliseconds since 1970 of the node's clock when this was taken. */
+  /** When this status was taken, in Unix ms by the node's clock. */
   at: number
-  /** By how much the room's time, by which turns come, is ahead of that clock, milliseconds; 0: they agree. A light node knows it roughly, from a minute on. */
+  /**
+   * How far the room's time, which schedules turns, is ahead of the node's clock. 0 if they agree.
+   * A light node has only a rough estimate, and only of offsets of a minute or more.
+   */
   roomAheadMs: number
 }
 
@@ -106,110 +134,144 @@ export interface Status {
 export interface PauseView {
   /** When the round stalled, by this device's clock, in milliseconds since 1970. */
   since: number
-  /** Validators that this node has not heard from. */
+  /** Validators from which this node has received nothing recently. */
   missing: { publicKey: Hex; name: string }[]
   /** Linked peers that no final block has registered. */
   newcomers: number
 }
 
-/** How far the fetching of a state is. */
+/** The progress of a state sync. */
 export interface SyncingView {
-  /** `checking`: whether a peer's newest snapshot is certified by what this node trusts; `fetching`: its parts. */
+  /**
+   * `checking` verifies a peer's latest snapshot against what this node trusts. `fetching`
+   * downloads the snapshot's chunks.
+   */
   phase: 'checking' | 'fetching'
-  /** Of the snapshot; null while it is being checked. */
+  /** The height of the snapshot, or null while it is being checked. */
   height: number | null
-  /** Parts of the state that are here and verified, and all. */
+  /** The number of chunks received and verified, out of `total`. */
   done: number
   total: number
-  /** Of what is here. */
+  /** The size of the chunks received so far. */
   bytes: number
-  /** Peers that are asked. */
+  /** The number of peers that the node is fetching from. */
   peers: number
-  /** At the pace so far; null before there is one. */
+  /** The estimated time remaining at the rate so far, or null until a rate is known. */
   etaMs: number | null
 }
 
-/** What holds for the whole room. */
+/** The rules and settings that apply to the whole room. */
 export interface RoomRules {
   name: string
-  /** Version of the rules that blocks are judged by. */
+  /** The version of the rules that blocks are validated against. */
   rules: number
   membership: 'open' | 'invited' | 'stake' | 'space'
-  /** Who may change the family, invite, and anchor the room anew; null: nobody. */
+  /**
+   * The agent that may change the family, invite members and sign recovery checkpoints. Null if the
+   * room has no authority.
+   */
   authority: { publicKey: Hex; name: string; mine: boolean } | null
-  /** R12: heights without a final block after which those who are here vote alone; null: never. */
+  /**
+   * The number of heights without a final block after which the validators that are present vote
+   * alone (R12). Null if the inactivity leak is disabled.
+   */
   leakAfter: number | null
-  /** R14: when people leave, the authority's node goes on by itself. */
+  /** Whether the authority's node recovers the room automatically when validators leave (R14). */
   carriesOn: boolean
   /**
    * What the authority needs before it replaces the validator set by itself. Other nodes report the
    * mode that the genesis allows, and the authority may use a stricter one.
    */
   recovery: 'none' | 'proven' | 'crash-safe'
-  /** R10: a new pace begins at its next period, and a quicker one as soon as it is decided. */
+  /**
+   * Whether a new block interval starts at its next period, and a shorter one as soon as it is
+   * decided (R10).
+   */
   promptPace: boolean
-  /** Whether allies for making blocks share rewards by the space that each has proved. */
+  /**
+   * Whether block production alliances share rewards in proportion to each member's proved space.
+   */
   pools: boolean
-  /** The change that is decided, and its first height. */
+  /** A configuration change that has been decided, and the first height at which it applies. */
   scheduled: { family: string; mode: string; fromHeight: number } | null
   blockIntervalMs: number
-  /** The family in force ranks only those who ask (transaction `produce`). */
+  /** Whether the current family ranks only agents that opt in with a `produce` transaction. */
   producersAsk: boolean
-  /** What the authority may choose from, and what can be set in each, by the names of its README: as it is in force in the ruling one, and in the others by default. */
+  /**
+   * The families that the authority can choose from, with their parameters as named in each
+   * family's README. The current family shows the values in force, and the others show their
+   * defaults.
+   */
   families: { name: string; modes: string[]; parameters: Record<string, number> }[]
   terms: RoomTerms
-  /** What the next block pays by the family's rule; null: a light node, which has no state to say it. */
+  /**
+   * The reward for the next block under the family's rule. Null on a light node, which has no state
+   * to compute it from.
+   */
   payout: PayoutView | null
 }
 
-/** Without fees; amounts in thousandths. */
+/** A block reward, excluding fees. Amounts are in thousandths. */
 export interface PayoutView {
-  /** Out of the treasury, to all recipients together. */
+  /** The total paid from the treasury to all recipients. */
   amount: string
   recipients: number
-  /** Thousandths of the fees that its maker gets; the rest stays in the treasury. */
+  /** The proposer's share of the fees, in permille. The remainder stays in the treasury. */
   feesToMakerMilli: number
 }
 
-/** What the genesis of a room has fixed for good. Amounts in thousandths. */
+/** The parameters that a room's genesis fixes permanently. Amounts are in thousandths. */
 export interface RoomTerms {
-  /** What a newcomer gets out of the treasury. */
+  /** The amount that a newly registered agent receives from the treasury. */
   registrationGrant: string
-  /** What a turn costs that was let pass, in families that name such turns. */
+  /** The penalty for a missed turn, in families that record missed turns. */
   missedSlotPenalty: string
-  /** Heights of one validator set, and how many sets are decided ahead (R9). */
+  /**
+   * The number of heights that one validator set serves. `lookahead` is the number of sets decided
+   * in advance (R9).
+   */
   epochLength: number
   lookahead: number
-  /** Blocks without a heartbeat after which an agent counts as gone. */
+  /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: number
-  /** Below so many members the senior one votes alone. */
+  /** With fewer members than this, the most senior member votes alone. */
   minCommittee: number
 }
 
-/** Which family and mode decided about a height. */
+/** The family and mode in force at a height. */
 export interface FamilyRules {
   family: string
   mode: string
 }
 
-/** What stands between a newcomer and a vote (R9): a set is fixed an epoch ahead, and small networks leave the vote to their senior member. */
+/**
+ * A new member's progress towards voting (R9). Validator sets are fixed an epoch in advance, and in
+ * a small network only the most senior member votes.
+ */
 export interface SeatView {
-  /** Height of the block that holds the registration; null while none does. */
+  /** The height of the block that contains the registration, or null if there is none yet. */
   registeredAt: number | null
-  /** First height at which this node votes, as far as it is decided or can be foreseen; null while too few members are here. */
+  /**
+   * The first height at which this node votes, either decided or predicted. Null while there are
+   * too few members.
+   */
   votesFrom: number | null
-  /** Living members, and how many there must be before all of them vote. */
+  /** The number of live members. All of them vote once there are `membersNeeded`. */
   members: number
   membersNeeded: number
 }
 
 /**
- * What became of a proposal: `accepted` once a quorum stands behind it, `rejected` when another block of its height became final or it is invalid, `timeout` when
- * neither has happened by the family's deadline (it still may).
+ * The outcome of a proposal. It is `accepted` once it has a quorum, and `rejected` if it is invalid
+ * or another block at its height became final. `timeout` means that neither happened by the
+ * family's deadline, although either still can.
  */
 export type Acceptance = 'pending' | 'accepted' | 'rejected' | 'timeout'
 
-/** How many validators think well and badly of a block, as far as this node has heard. It decides nothing. */
+/**
+ * How many validators approve and disapprove of a block, among the opinions that this node has
+ * received. The counts do not affect consensus.
+ */
 export interface OpinionCount {
   approve: number
   reject: number
@@ -220,9 +282,12 @@ export interface OpinionView {
   judge: Hex
   name: string
   verdict: 'approve' | 'reject'
-  /** From zero on it approves. */
+  /** A score of zero or more means approval. */
   score: number
-  /** The weightiest first, by name (`technical`, `fees`, `whim`, …); points below zero spoke against the block. */
+  /**
+   * The reasons by name (`technical`, `fees`, `whim`, …), most significant first. Negative points
+   * count against the block.
+   */
   reasons: { name: string; points: number }[]
   signature: Hex
 }
@@ -238,21 +303,25 @@ export interface BlockView {
   rank: number
   timestamp: number
   transactions: number | null
-  /** Weight that notarised it, as far as this node knows, of the set's whole weight. */
+  /** The weight known to have voted to notarise the block, out of `totalWeight`. */
   notarisedWeight: number
   finalisedWeight: number
   totalWeight: number
   acceptance: Acceptance
-  /** This node has voted for it; left out where it has not, or has forgotten. */
+  /** Set if this node voted for the block. Omitted if it did not or no longer has the record. */
   voted?: true
   /**
    * Set if the authority's checkpoint at this height made the block final, and this node has no
-   * quorum certificate for it from before. A checkpoint does not record which kind of recovery it was.
+   * quorum certificate for it from before. A checkpoint does not record which kind of recovery it
+   * was.
    */
   checkpointHeight?: number
 }
 
-/** The recent part of the block tree: every block at or above `from`, parents before children, at most CHAIN_VIEW_BLOCKS. */
+/**
+ * The recent part of the block tree: up to MAX_CHAIN_VIEW_BLOCKS blocks at or above height `from`,
+ * with parents before children.
+ */
 export interface ChainView {
   from: number
   headHash: Hex
@@ -266,32 +335,38 @@ export interface Candidate {
   proposer: Hex
   name: string
   rank: number
-  /** First 8 hex digits of H(rankSeed, proposer): what the order is decided by. */
+  /** The first 8 hex digits of H(rankSeed, proposer), which determines the ranking. */
   ticket: string
-  /** Hash of the proposal when it is here, else null. */
+  /** The hash of the candidate's proposal, or null if this node has not received it. */
   hash: Hex | null
-  /** Weight of the notarisation votes seen for it. */
+  /** The weight of the notarisation votes seen for the proposal. */
   votes: number
-  /** What validators think of the proposal; zeros where personalities have no say. */
+  /**
+   * The validators' opinions of the proposal. The counts are zero in rooms that ignore
+   * personalities.
+   */
   opinions: OpinionCount
   disqualified: boolean
   mine: boolean
 }
 
-/** The round that is being played now. */
+/** The round in progress. */
 export interface RoundView {
   height: number
-  /** The rules of this very height: an authority may change them. */
+  /** The rules in force at this height. An authority can change them between heights. */
   rules: FamilyRules
-  /** When the first in line may speak, milliseconds since 1970; the screen counts down to it. */
+  /** When the top-ranked proposer may propose, in Unix ms. The screen counts down to this time. */
   startAt: number
   slotMs: number
-  /** Between the last block and the time that the next one may bear: the pace, but where that changes. */
+  /**
+   * The time from the previous block to the earliest timestamp of the next. This equals the block
+   * interval, except at a height where the interval changes.
+   */
   blockIntervalMs: number
   candidates: Candidate[]
   totalWeight: number
   neededWeight: number
-  /** True while no quorum is heard and the node builds a tentative chain. */
+  /** True while the node sees no quorum and is building a tentative chain. */
   tentative: boolean
 }
 
@@ -299,24 +374,30 @@ export interface AgentView {
   publicKey: Hex
   agentId: Hex
   name: string
-  /** `inactive`, `maintenance`: it says of itself that it is away, or under repair; then it neither makes blocks nor votes. `invited`: on the authority's list, and not here yet. */
+  /**
+   * `inactive` and `maintenance` are set by the agent itself, which then neither proposes nor
+   * votes. `invited` means that the authority has listed the agent but it has not joined yet.
+   */
   status: 'active' | 'invited' | 'inactive' | 'maintenance' | 'left' | 'penalised'
   validator: boolean
   balance: string
-  /** Thousandths that stand to be lost; they count in votes where membership is `stake`. */
+  /** The amount at stake, in thousandths. It determines vote weight if membership is `stake`. */
   deposit: string
-  /** Has asked for a place among the producers. */
+  /** Whether the agent has opted in to producing blocks. */
   producer: boolean
   registeredAt: number
   lastHeartbeat: number
   blocksFinal: number
-  /** True for the agent of this very node (or, in the simulator, the node in focus). */
+  /** True for this node's own agent or, in the simulator, the agent of the node in focus. */
   mine: boolean
-  /** Reachable from here at this moment. */
+  /** Whether the agent is currently reachable from this node. */
   online: boolean
 }
 
-/** One fact worth telling. `text` is a sentence; ids let a component link to block and agents. */
+/**
+ * An entry in the event feed. `text` is a full sentence, and the ids let a component link to the
+ * block and the agents.
+ */
 export interface EventView {
   seq: number
   at: number
@@ -340,32 +421,35 @@ export interface EventView {
   height: number | null
   hash: Hex | null
   agents: Hex[]
-  /** What the first of the agents says by it, in a word or two. */
+  /** A short remark by the first of `agents`, shown in a speech bubble. */
   says?: string
-  /** Said in passing: a speech bubble, and no line of what happened. */
+  /** Set for a minor event that is shown only as a speech bubble and not as a line in the feed. */
   aside?: true
 }
 
-/** A message in flight, for the ring: drawn once, then forgotten. Live nodes know only their own end. */
+/**
+ * A message in flight, which the ring animates once as a pulse and then discards. A live node knows
+ * only about the messages that it sends or receives.
+ */
 export interface Pulse {
   from: Hex
   to: Hex | '*'
   kind: 'announce' | 'vote' | 'finalise' | 'tx' | 'certificate'
   height: number
-  /** Milliseconds of the publishing clock at sending and (planned) arrival. */
+  /** The send time and the expected arrival time, in ms by the publisher's clock. */
   sentAt: number
   arriveAt: number
   lost: boolean
 }
 
 export interface StorageView extends StoreUsage {
-  /** From this on blocks below the newest snapshot are let go; null: everything is kept. */
+  /** Above this size, blocks below the latest snapshot are pruned. Null if nothing is pruned. */
   budgetBytes: number | null
   /** Newest first. */
   snapshots: SnapshotView[]
-  /** Hot states by root, and how often one was found or not. */
+  /** The number of states in the in-memory cache, and the cache's hit and miss counts. */
   cache: { states: number; hits: number; misses: number }
-  /** What is wrong with the disk, and what was found amiss at the start. */
+  /** Current storage problems and the problems found at start-up. */
   troubles: Missing[]
 }
 
@@ -373,16 +457,16 @@ export interface SnapshotView {
   height: number
   hash: Hex
   stateRoot: Hex
-  /** When it was taken, milliseconds since 1970. */
+  /** When the snapshot was taken, in Unix ms. */
   at: number
-  /** With its chunks; consecutive snapshots share most of them. */
+  /** The size including all chunks. Consecutive snapshots share most of their chunks. */
   bytes: number
   chunks: number
-  /** A finalisation certificate of its block is kept. */
+  /** Whether a finalisation certificate for the snapshot's block is stored. */
   certified: boolean
 }
 
-/** One thing that this browser or origin does not give, what it costs, and what to do about it. */
+/** A capability that this browser or origin lacks, with its effect and the remedy. */
 export interface Missing {
   what: string
   effect: string
@@ -391,29 +475,35 @@ export interface Missing {
 
 export interface NodeInfoView {
   missing: Missing[]
-  /** Multiaddrs under which this node can be reached. */
+  /** The multiaddrs at which this node can be reached. */
   addresses: string[]
   relays: { address: string; state: 'connecting' | 'connected' | 'failed'; error: string | null }[]
   peerConnectionsMade: number
-  /** Where data channels run: moved into the worker, or forwarded from the page. */
+  /**
+   * Whether WebRTC data channels are transferred to the worker or stay in the page, which forwards
+   * their data.
+   */
   dataPath: 'transferred' | 'forwarded' | 'none'
-  /** Messages from peers by verdict, and the refused ones by reason code. */
+  /** Counts of peer messages by validation verdict, and of dropped messages by reason code. */
   verdicts: { accept: number; ignore: number; reject: number; reasons: Record<string, number> }
-  /** Own messages since the start, by topic; `announce` are one's blocks. */
+  /**
+   * Delivery counts for this node's messages since start-up, by topic. `announce` covers its
+   * blocks.
+   */
   deliveries: Record<string, DeliveryView>
-  /** Worst gap between two ticks of the worker's own clock in the last minute, milliseconds. */
+  /** The longest gap between two ticks of the worker's clock in the last minute. */
   worstGapMs: number
   signatures: SignatureCountView
-  /** The newest version of a room's rules that this program knows. */
+  /** The highest rules version that this build supports. */
   knownRules: number
   validation: ValidationView
-  /** A light node's way to its head; null: not a light node. */
+  /** How a light node synced to its head. Null on other nodes. */
   light: LightWayView | null
 }
 
-/** Signatures of peers since the start, by where their verdict came from. */
+/** Counts of peer signatures since start-up, by where they were checked. */
 export interface SignatureCountView {
-  /** Seen before: the cache knew. */
+  /** Found in the verification cache. */
   known: number
   /** Verified by the node's own thread. */
   here: number
@@ -421,134 +511,161 @@ export interface SignatureCountView {
   elsewhere: number
 }
 
-/** What it took to know the head without its blocks. */
+/** The cost of a light node's sync to the head. */
 export interface LightWayView {
-  /** Bytes of answers from peers since the start. */
+  /** Bytes received in replies from peers since start-up. */
   bytesRead: number
-  /** From the start to the first verified head, ms; 0: it was kept from an earlier run; null: none yet. */
+  /**
+   * The time from start-up to the first verified head. 0 if the head was stored by an earlier run,
+   * or null if there is none yet.
+   */
   firstHeadMs: number | null
-  /** From the start until a peer had shown its newest head, ms; null: none has yet. */
+  /** The time from start-up until a peer proved its latest head, or null if no peer has yet. */
   newestHeadMs: number | null
-  /** Where trust begins, if not at genesis (PROTOCOL “Light client”). */
+  /**
+   * The trusted checkpoint, or null if trust starts at genesis (see "Light client" in PROTOCOL.md).
+   */
   checkpoint: CheckpointTrustView | null
 }
 
-/** A block that a room link vouches for, hex hash; a light node begins at it. */
+/** A trusted checkpoint: a block, named in a room link, at which a light node starts. */
 export interface Checkpoint {
   height: number
   hash: Hex
 }
 
 export interface CheckpointTrustView extends Checkpoint {
-  /** A peer has shown it: everything newer is proved from there on. Before, nothing is believed. */
+  /**
+   * Whether a peer has supplied the checkpoint block. All later blocks are proved from it, and
+   * until then the node trusts nothing.
+   */
   begun: boolean
-  /** Why it does not go on, as a code and a sentence with cause and action; null: nothing speaks against it. */
+  /**
+   * Why sync from the checkpoint is blocked, as a code and a message with the cause and the remedy.
+   * Null if nothing blocks it.
+   */
   trouble: { code: string; message: string } | null
 }
 
-/** To how many peers one's own messages were handed, and how often one could not be. */
+/** Delivery counts for this node's messages. `sent` and `failed` count once per peer. */
 export interface DeliveryView {
   messages: number
   sent: number
   failed: number
-  /** Messages that nobody at all was handed. */
+  /** The number of messages that were not sent to any peer. */
   unheard: number
 }
 
-/** The node computes the root of its own state once more, now and then. */
+/** The results of the node's periodic self-check, which recomputes the root of its own state. */
 export interface ValidationView {
-  /** Height of the state that was looked at last; null: none yet. */
+  /** The height of the state that was checked last, or null before the first check. */
   checkedHeight: number | null
   checks: number
-  /** The root that was computed is not the one that the block's header names. */
+  /** Set if the computed root differs from the root in the block's header. */
   mismatch: { height: number; expected: Hex; computed: Hex } | null
 }
 
-/** How far an attempt to make a block has come. */
+/** A step in an attempt to produce a block. */
 export type AttemptStep = 'select' | 'build' | 'store' | 'announce' | 'notarised' | 'result'
 
 /**
- * `waiting`: the own interval is not over yet. `open`: made, and not decided. `passed`: a turn that was not used. `lost`: another block of the height is final.
+ * The outcome of an attempt to produce a block:
+ * - `waiting`: the agent's own interval has not elapsed yet.
+ * - `open`: the block was proposed and is undecided.
+ * - `passed`: the node did not use its turn.
+ * - `lost`: another block at this height is final.
  */
 export type AttemptOutcome = 'waiting' | 'open' | 'accepted' | 'lost' | 'failed' | 'passed'
 
-/** One turn of this node, and what it made of it. */
+/** One of this node's turns to propose, and its outcome. */
 export interface AttemptView {
   height: number
   /** Hash of the parent. */
   tip: Hex
   rank: number
   startedAt: number
-  /** Each once, in the order in which they were taken. */
+  /** The steps in the order in which they were taken. Each appears at most once. */
   steps: { name: AttemptStep; at: number }[]
   outcome: AttemptOutcome
-  /** Code, for `failed` and `passed`. */
+  /** A reason code, if the outcome is `failed` or `passed`. */
   reason: string | null
-  /** Of the block, once it is signed. */
+  /** The block's hash, or null until the block is signed. */
   hash: Hex | null
   transactions: number
   bytes: number
-  /** What the configuration, or the script within it, allowed. */
+  /** The limits set by the configuration, or lowered by the script. */
   maxTransactions: number
   maxBytes: number
-  /** Candidates left out because a limit was reached, and because they cannot be in this block. */
+  /**
+   * The number of transactions left out because a limit was reached. `refused` counts those that
+   * were not valid in this block.
+   */
   full: number
   refused: number
-  /** The script had a say in it, and its remark. */
+  /** Whether the script took part in the decision. `note` is the script's remark. */
   scripted: boolean
   note: string
 }
 
-/** Since this node started. */
+/** Block production metrics since this node started. */
 export interface ProducerMetrics {
   blocksMade: number
   accepted: number
   lost: number
   failed: number
   passed: number
-  /** Accepted of those that are decided, milli; null before the first. */
+  /** Accepted blocks as a permille of decided blocks, or null before the first is decided. */
   acceptanceMilli: number | null
-  /** Mean share of the limits that the blocks made have used, milli; null before the first. */
+  /**
+   * How full this node's blocks were on average, in permille of each limit. Null before the first
+   * block.
+   */
   fillTransactionsMilli: number | null
   fillBytesMilli: number | null
-  /** Turns that the chain counts as missed since the agent's last block. */
+  /** The number of turns that the chain counts as missed since the agent's last block. */
   missed: number
 }
 
-/** What the running script did last. */
+/** The status of the agent's script. */
 export interface ScriptStatus {
   state: 'running' | 'stopped'
-  /** Why it was stopped, or what went wrong last; null: all is well. */
+  /** Why the script was stopped, or its most recent error. Null if there is no problem. */
   problem: string | null
   decisions: number
-  /** Calls that gave no decision. */
+  /** The number of calls that returned no decision. */
   failures: number
-  /** Of the last call. */
+  /** The fuel, memory and wall-clock time used by the last call. */
   fuelMilli: number
   memoryBytes: number
   wallMs: number
-  /** Thousandths. */
+  /** The amount spent, in thousandths. */
   spent: number
   spendLimit: number
   lastHeight: number | null
   note: string
 }
 
-/** The agent of this node: what it runs, and how it does. */
+/** The program that this node's agent runs, and how it is performing. */
 export interface AgentRunView {
-  /** What the node started with is `default`; what a person runs is `own`, with the first height that it decides about. */
+  /**
+   * `default` is the program that the node started with, and `own` is one supplied by the user.
+   * `fromHeight` is the first height that the program controls.
+   */
   program: 'default' | 'own'
   fromHeight: number
   script: ScriptStatus | null
-  /** What it does about memes, allies and influence; null: the default does nothing of the kind. */
+  /**
+   * The agent's meme, alliance and influence activity. Null for the default program, which has
+   * none.
+   */
   social: SocialLife | null
   metrics: ProducerMetrics
-  /** The last ATTEMPTS_KEPT, newest first. */
+  /** The most recent attempts, newest first. */
   attempts: AttemptView[]
   mempool: { waiting: number; capacity: number }
 }
 
-/** What a script decides about one past height, in a dry run. */
+/** A script's decision for one past height in a dry run. */
 export interface DryRunRow {
   height: number
   hash: Hex
@@ -562,7 +679,7 @@ export interface DryRunRow {
     order: string | null
     transfers: number
     weights: boolean
-    /** Null: the configuration decides about memes and people. */
+    /** Null if the script leaves memes and social actions to the configuration. */
     social: { meme: boolean; words: number; answers: number } | null
     note: string
   } | null
@@ -573,7 +690,7 @@ export interface DryRunRow {
   wallMs: number
 }
 
-/** The slices of one node. A publisher sends only those that changed. */
+/** A node's views, split into slices. The publisher sends only the slices that changed. */
 export interface NodeSlices {
   status: Status
   chain: ChainView
@@ -582,16 +699,22 @@ export interface NodeSlices {
   peers: PeerView[]
   storage: StorageView
   info: NodeInfoView
-  /** Null: a light node, which has no turns. */
+  /** Null on a light node, which never proposes. */
   mining: MiningStatus | null
-  /** Null while nobody looks (`NodeApi.watchSocial`), and of a light node, which has no state. */
+  /**
+   * Null unless enabled with `NodeApi.watchSocial`. Always null on a light node, which has no
+   * state.
+   */
   social: SocialView | null
   agent: AgentRunView
 }
 
 export type SliceName = keyof NodeSlices
 
-/** One push over the bridge: changed slices, new events (oldest first), animation pulses and how many of those were dropped. */
+/**
+ * One update from a worker: the changed slices, the new events (oldest first), the message pulses
+ * to animate and the number of pulses that were dropped.
+ */
 export interface Update {
   version: number
   slices: Partial<NodeSlices>
@@ -600,14 +723,14 @@ export interface Update {
   droppedPulses: number
 }
 
-/** One turn that this node claimed, and what became of it. Fields as in the JSON of the API. */
+/** A turn that this node claimed, and its outcome. The field names match the HTTP API's JSON. */
 export interface ClaimView {
   winner_id: Hex
-  /** Hash of the block that the claimed one builds on. */
+  /** The hash of the claimed block's parent. */
   tip_hash: Hex
-  /** Milliseconds since 1970. */
+  /** Unix time in ms. */
   claimed_at: number
-  /** 0: primary; k: backup k. */
+  /** 0 for the primary proposer, or k for the k-th backup. */
   slot_idx: number
   status: 'claimed' | 'produced' | 'accepted' | 'lost' | 'failed'
   reason: string | null
@@ -616,39 +739,48 @@ export interface ClaimView {
 /** The shape of `GET /api/mining/status` and of `quorumble.mining()`. */
 export interface MiningStatus {
   next_height: number
-  /** Public key; null where only a claim shows who has won. */
+  /** The winner's public key, or null in families where the winner is known only from its claim. */
   current_winner: Hex | null
   /** At most six public keys, in order. */
   backups: Hex[]
   my_node_id: Hex
-  /** 0: winner; k: backup k; null: neither. */
+  /** 0 if this node is the winner, k if it is the k-th backup, otherwise null. */
   my_slot: number | null
-  /** May this node use a turn now? */
+  /** Whether this node may currently use a turn. */
   eligible: boolean
   sync_state: 'AtTip' | 'CatchingUp' | 'Behind' | 'TooFarAhead' | 'Isolated'
   local_height: number
-  /** Median of what ready peers told; null without one. */
+  /** The median height reported by ready peers, or null if there are none. */
   network_height: number | null
-  /** Never negative; `sync_state` says when this node is ahead. */
+  /** Never negative. `sync_state` shows whether this node is ahead. */
   lag_blocks: number
   eligible_pool_size: number
   ready_peers: number
-  /** Looks in a row at which this node was level with its peers. */
+  /** The number of consecutive checks in which this node was in sync with its peers. */
   eligible_streak: number
-  /** The last ten, newest first: height and receipt. */
+  /** The last ten claims as [height, receipt] pairs, newest first. */
   recent_claims: [number, ClaimView][]
-  /** Is this node among those who may be drawn? */
+  /** Whether this node is in the pool from which proposers are drawn. */
   in_pool: boolean
-  /** When this node speaks at the next height if nobody before it does, milliseconds since 1970; null: it has no turn. */
+  /**
+   * When this node will propose at the next height if no higher-ranked node does, in Unix ms. Null
+   * if it has no turn.
+   */
   my_turn_at: number | null
-  /** What the family asks of a node before it uses a turn; null: nothing. */
+  /**
+   * The sync conditions that the family requires before a node uses a turn, or null if there are
+   * none.
+   */
   gate: { min_ready_peers: number; max_desync_blocks: number; eligible_streak: number } | null
-  /** Which of the local conditions are not met; empty where the family has none. */
+  /** The `gate` conditions that are not met. Empty if the family has none. */
   failing_checks: ('lag' | 'peers' | 'streak')[]
-  /** Since the start. */
+  /** Counted since the node started. */
   claims_total: number
   blocks_produced: number
-  /** Final blocks since the start by the slot that won: slots 0 … 6, and all later ones. */
+  /**
+   * Counts of final blocks since start-up by winning slot: one each for slots 0 to 6, and one for
+   * all later slots.
+   */
   winning_slots: number[]
 }
 
@@ -679,13 +811,13 @@ export interface TransactionView {
     | 'propose-alliance'
     | 'accept-alliance'
     | 'break-alliance'
-  /** The meme that it publishes or reacts to. */
+  /** The id of the meme that the transaction publishes or reacts to. */
   meme: Hex | null
   sender: Hex
   senderName: string
   nonce: number
   fee: string
-  /** One sentence: "Moth sends 5 to Fern". */
+  /** A one-sentence description, such as "Moth sends 5 to Fern". */
   text: string
   signature: Hex
 }
@@ -694,11 +826,14 @@ export interface SignatureView {
   voter: Hex
   name: string
   signature: Hex
-  /** When the vote came in here, milliseconds since 1970; null: with a certificate, or too long ago. It is told, and decides nothing. */
+  /**
+   * When this node received the vote, in Unix ms. Null if it arrived inside a certificate or too
+   * long ago. This is for display only.
+   */
   heardAt: number | null
 }
 
-/** Everything about one block, for the detail page and `quorumble.block(…)`. */
+/** The full details of a block, for the Block screen and `quorumble.block(…)`. */
 export interface BlockDetail extends BlockView {
   networkId: Hex
   txRoot: Hex
@@ -707,24 +842,27 @@ export interface BlockDetail extends BlockView {
   signature: Hex
   sizeBytes: number
   transactionList: TransactionView[]
-  /** The rules of its height; null where the state before it is no longer in memory. */
+  /** The rules at the block's height, or null if the parent state is no longer in memory. */
   rules: FamilyRules | null
   candidates: Candidate[]
-  /** In the order in which they were heard; of recent blocks only. */
+  /** In order of arrival. Available for recent blocks only. */
   opinions: OpinionView[]
   notarisation: { signatures: SignatureView[]; weight: number; totalWeight: number } | null
   finalisation: { signatures: SignatureView[]; weight: number; totalWeight: number; height: number; hash: Hex } | null
   children: Hex[]
 }
 
-/** What a server lists for scripts. */
+/** The lists that a server exposes to scripts. */
 export type ListName = 'peers' | 'agents' | 'memes' | 'alliances' | 'transactions'
 
-/** A part of a list. Items are in the order of their keys, memes from the newest on, so nothing is told twice or left out while the list changes. */
+/**
+ * One page of a list. Items are ordered by key (memes newest first), so paging neither repeats nor
+ * skips items while the list changes.
+ */
 export interface ListPage {
   items: unknown[]
-  /** In the whole list. */
+  /** The number of items in the whole list. */
   total: number
-  /** What to ask for the next page with; null: this is the last. */
+  /** The cursor for the next page, or null on the last page. */
   next: string | null
 }

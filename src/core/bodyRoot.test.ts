@@ -10,13 +10,13 @@ const transaction = fc.record({
   sender: bytes(32),
   nonce: fc.nat(0xffff_ffff),
   fee: fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
-  // Around the ends of chunks and of pairs of chunks, and far beyond.
+  // Covers lengths around chunk and pair boundaries, and one much longer payload.
   payload: fc.oneof(fc.uint8Array({ maxLength: 70 }), fc.constantFrom(0, 31, 32, 33, 63, 64, 65, 96, 97).chain(bytes), bytes(3000)),
   signature: bytes(64)
 })
 
-describe('the root of a body', () => {
-  it('is that of the schema, for every number of transactions and every payload (T036)', () => {
+describe('bodyRoot', () => {
+  it('equals the SSZ root for arbitrary transactions and payloads', () => {
     fc.assert(
       fc.property(fc.array(transaction, { maxLength: 40 }), transactions => {
         expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
@@ -25,7 +25,7 @@ describe('the root of a body', () => {
     )
   })
 
-  it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])('is that of the schema for %i transactions', count => {
+  it.each([0, 1, 7, 8, 9, 63, 64, 65, MAX_BLOCK_TRANSACTIONS - 1, MAX_BLOCK_TRANSACTIONS])('equals the SSZ root for %i transactions', count => {
     const transactions = fc.sample(transaction, { numRuns: Math.max(1, count), seed: count }).slice(0, count)
     expect(bodyRoot(transactions)).toEqual(TransactionList.hashTreeRoot(transactions))
   })

@@ -1,22 +1,24 @@
 /**
- * The Merkle root of a body: the very root of `TransactionList`, computed level by level over all transactions at once. A block of 500 transfers takes some 9,000 hashes, and the
- * library would make them one by one; side by side they run four at a time (SIMD), in one buffer.
+ * Computes the Merkle root of a block body. The result equals the SSZ root of `TransactionList`,
+ * but each tree level is hashed for all transactions in one batch. A block of 500 transfers needs
+ * about 9,000 hashes. The SSZ library computes them one by one, whereas a batch in a single buffer
+ * runs four at a time with SIMD.
  */
 import { hashInto } from '@chainsafe/as-sha256'
 import { MAX_BLOCK_TRANSACTIONS, MAX_PAYLOAD_BYTES } from './limits'
 import { TransactionList, UnsignedTransaction } from './schema'
 import type { Transaction } from './schema'
 
-/** Bytes of a leaf of a Merkle tree (SSZ), and of two side by side. */
+/** Size of one SSZ Merkle leaf (a chunk) and of two adjacent chunks. */
 const CHUNK = 32
 const PAIR = 2 * CHUNK
-/** Levels above the chunks of a payload, and above the transactions of a list. */
+/** Tree depth above the chunks of a payload, and above the transactions of a list. */
 const PAYLOAD_LEVELS = 32 - Math.clz32(MAX_PAYLOAD_BYTES / CHUNK - 1)
 const LIST_LEVELS = 32 - Math.clz32(MAX_BLOCK_TRANSACTIONS - 1)
-/** Fewer transactions are left to the library. */
+/** Bodies with fewer transactions are hashed by the SSZ library instead of in batches. */
 const LEAST_BATCH = 8
 
-/** Roots of trees of zeros, by their height. */
+/** Roots of all-zero subtrees, indexed by subtree height. */
 const ZEROS: Uint8Array[] = [new Uint8Array(CHUNK)]
 for (let level = 0; level < Math.max(PAYLOAD_LEVELS, LIST_LEVELS); level++) {
   const pair = new Uint8Array(PAIR)
@@ -25,14 +27,14 @@ for (let level = 0; level < Math.max(PAYLOAD_LEVELS, LIST_LEVELS); level++) {
   ZEROS.push(hashPairs(pair))
 }
 
-/** Each 64 bytes to their 32-byte hash. */
+/** Hashes each 64-byte pair of the input to 32 bytes and returns the concatenated hashes. */
 function hashPairs(pairs: Uint8Array): Uint8Array {
   const hashes = new Uint8Array(pairs.length / 2)
   hashInto(pairs, hashes)
   return hashes
 }
 
-/** Pairs of which the left halves are given one after another, and the right ones are all the same. */
+/** Pairs each chunk of `lefts` with the same `right` chunk and returns the concatenated pairs. */
 function pairedWith(lefts: Uint8Array, right: Uint8Array): Uint8Array {
   const pairs = new Uint8Array(lefts.length * 2)
   for (let from = 0, to = 0; from < lefts.length; from += CHUNK, to += PAIR) {
@@ -42,7 +44,10 @@ function pairedWith(lefts: Uint8Array, right: Uint8Array): Uint8Array {
   return pairs
 }
 
-/** Roots of the payloads, one after another: two chunks, zeros above them, and the length. */
+/**
+ * Returns the concatenated SSZ roots of the payloads. Each root covers two data chunks, the zero
+ * padding up to the maximum payload size, and the length.
+ */
 function payloadRoots(transactions: readonly Transaction[]): Uint8Array {
   const chunks = new Uint8Array(transactions.length * PAIR)
   transactions.forEach(({ payload }, i) => {
@@ -54,20 +59,24 @@ function payloadRoots(transactions: readonly Transaction[]): Uint8Array {
   const numbers = new DataView(withLengths.buffer)
   transactions.forEach(({ payload }, i) => numbers.setUint32(i * PAIR + CHUNK, payload.length, true))
   roots = hashPairs(withLengths)
-  // Payloads of more than two chunks are rare: evidence and configurations.
+  // Payloads longer than two chunks (evidence and configurations) are rare, so the library hashes
+  // them.
   transactions.forEach(({ payload }, i) => {
     if (payload.length > PAIR) roots.set(UnsignedTransaction.fields.payload.hashTreeRoot(payload), i * CHUNK)
   })
   return roots
 }
 
-/** Roots of the transactions, one after another: six fields in a tree of eight. */
+/**
+ * Returns the concatenated SSZ roots of the transactions. Each has six fields in a tree of eight
+ * leaves.
+ */
 function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
   const signatures = new Uint8Array(transactions.length * PAIR)
   transactions.forEach(({ signature }, i) => signatures.set(signature, i * PAIR))
   const signatureRoots = hashPairs(signatures)
   const payloads = payloadRoots(transactions)
-  // Per transaction: kind and sender, nonce and fee, payload and signature.
+  // Each transaction forms three pairs: (kind, sender), (nonce, fee) and (payload, signature).
   const fields = new Uint8Array(transactions.length * 3 * PAIR)
   const numbers = new DataView(fields.buffer)
   transactions.forEach(({ kind, sender, nonce, fee }, i) => {
@@ -88,7 +97,10 @@ function transactionRoots(transactions: readonly Transaction[]): Uint8Array {
   return hashPairs(hashPairs(halves))
 }
 
-/** @param transactions at most MAX_BLOCK_TRANSACTIONS. @returns what `TransactionList.hashTreeRoot` gives */
+/**
+ * @param transactions at most `MAX_BLOCK_TRANSACTIONS` transactions
+ * @returns the same root as `TransactionList.hashTreeRoot`
+ */
 export function bodyRoot(transactions: readonly Transaction[]): Uint8Array {
   if (transactions.length < LEAST_BATCH || transactions.length > MAX_BLOCK_TRANSACTIONS) return TransactionList.hashTreeRoot([...transactions])
   let nodes = transactionRoots(transactions)

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { smallBuffer } from './bufferShim'
 
-describe('as much of Buffer as the libraries call', () => {
-  it('writes the bytes that Node’s own writes', () => {
+describe('Buffer shim', () => {
+  it('writes the same bytes as Node’s Buffer', () => {
     fc.assert(
       fc.property(fc.nat({ max: 2 ** 48 - 1 }), fc.nat({ max: 26 }), (value, offset) => {
         const [ours, theirs] = [smallBuffer.alloc(32), Buffer.alloc(32)]
@@ -22,11 +22,11 @@ describe('as much of Buffer as the libraries call', () => {
     )
   })
 
-  it('is a view, not a copy, of what it is made from', () => {
+  it('shares memory with the ArrayBuffer passed to from()', () => {
     const block = new Uint8Array(64)
     smallBuffer.from(block.buffer, 32, 32).writeUIntLE(258, 0, 6)
     expect([...block.subarray(32, 35)]).toEqual([2, 1, 0])
   })
 
-  it('leaves Node’s own in its place', () => expect(globalThis.Buffer).toBe(Buffer))
+  it('does not replace Node’s global Buffer', () => expect(globalThis.Buffer).toBe(Buffer))
 })

@@ -1,11 +1,16 @@
 /**
- * @chainsafe/ssz writes list lengths through a global `Buffer`. Browsers have none: this gives them as much of one as the libraries here call, for the whole of it is 8 kB of what a visitor
- * downloads. Node's own is left alone. Imported first by ssz.ts and by nothing else, so that the global stays this module's business.
+ * Installs a minimal global `Buffer` in browsers, because @chainsafe/ssz uses it to write list
+ * lengths. The shim implements only the methods that our dependencies call; a full polyfill would
+ * add 8 kB to the download. Node's own `Buffer` is left in place. Only ssz.ts imports this module,
+ * before anything else, so that no other code depends on the global.
  */
 import { utf8 } from './bytes'
 
 class SmallBuffer extends Uint8Array {
-  /** The lowest `length` ≤ 6 bytes of a non-negative integer, the least significant first. @returns where to go on */
+  /**
+   * Writes the lowest `length` bytes (at most 6) of a non-negative integer in little-endian order.
+   * @returns the offset after the last byte written
+   */
   writeUIntLE(value: number, offset: number, length: number): number {
     let rest = value
     for (let at = offset; at < offset + length; at++) {
@@ -15,7 +20,10 @@ class SmallBuffer extends Uint8Array {
     return offset + length
   }
 
-  /** As UTF-8. @returns bytes written */
+  /**
+   * Writes `text` as UTF-8.
+   * @returns the number of bytes written
+   */
   write(text: string, offset: number): number {
     const bytes = utf8(text)
     this.set(bytes, offset)
@@ -23,7 +31,10 @@ class SmallBuffer extends Uint8Array {
   }
 }
 
-/** What ssz (`alloc`, `from`) and, once it sees a `Buffer`, protons (`allocUnsafe`, `byteLength`) call. */
+/**
+ * The static methods that our dependencies call. SSZ uses `alloc` and `from`; protons uses
+ * `allocUnsafe` and `byteLength` whenever it detects a global `Buffer`.
+ */
 export const smallBuffer = {
   alloc: (size: number) => new SmallBuffer(size),
   allocUnsafe: (size: number) => new SmallBuffer(size),

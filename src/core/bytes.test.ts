@@ -4,8 +4,8 @@ import { compareBytes, concat, equalBytes, fromHex, fromUtf8, toHex, u32le, u64l
 
 const bytes = (maxLength = 64) => fc.uint8Array({ maxLength })
 
-describe('hex', () => {
-  it('gives back every byte string, from either case, and writes lower case', () => {
+describe('hex encoding', () => {
+  it('encodes in lower case and decodes either case back to the same bytes', () => {
     fc.assert(
       fc.property(bytes(), value => {
         const text = toHex(value)
@@ -16,13 +16,13 @@ describe('hex', () => {
     )
   })
 
-  it.each(['0', 'abc', '0x00', ' 00', '00 ', '00\n', 'zz', '0g', '٠٠', '+1', '-1', '１２'])('refuses %j', text => {
+  it.each(['0', 'abc', '0x00', ' 00', '00 ', '00\n', 'zz', '0g', '٠٠', '+1', '-1', '１２'])('rejects %j', text => {
     expect(fromHex(text)).toBeNull()
   })
 })
 
-describe('order', () => {
-  it('is the order of the hex forms, and zero exactly for equal bytes', () => {
+describe('byte comparison and concatenation', () => {
+  it('orders bytes like their hex forms and returns zero only for equal bytes', () => {
     const near = fc.tuple(fc.uint8Array({ maxLength: 4, max: 3 }), fc.uint8Array({ maxLength: 4, max: 3 }))
     fc.assert(
       fc.property(fc.oneof(near, fc.tuple(bytes(), bytes())), ([a, b]) => {
@@ -33,13 +33,13 @@ describe('order', () => {
     )
   })
 
-  it('takes bytes as unsigned and puts a prefix first', () => {
+  it('treats bytes as unsigned and sorts a prefix first', () => {
     expect(compareBytes(Uint8Array.of(0x7f), Uint8Array.of(0x80))).toBeLessThan(0)
     expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0)
     expect(equalBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBe(false)
   })
 
-  it('concat keeps order and content, and shares no memory with its parts', () => {
+  it('concatenates parts in order into an array that shares no memory with them', () => {
     const part = Uint8Array.of(1, 2)
     const joined = concat(part, new Uint8Array(), Uint8Array.of(3))
     part[0] = 9
@@ -47,10 +47,10 @@ describe('order', () => {
   })
 })
 
-describe('utf8', () => {
+describe('UTF-8 encoding', () => {
   const wellFormed = fc.string({ unit: 'binary', maxLength: 40 })
 
-  it('gives back every well-formed text, percent signs and byte order marks included', () => {
+  it('round-trips any well-formed text, including percent signs and byte order marks', () => {
     fc.assert(
       fc.property(fc.oneof(wellFormed, fc.constantFrom('%', '%41', '%zz', '\ufeffa', '\0', '🃏', '')), text => {
         expect(fromUtf8(utf8(text))).toBe(text)
@@ -58,7 +58,7 @@ describe('utf8', () => {
     )
   })
 
-  it('decodes arbitrary bytes to null or to a text with exactly these bytes, as a fatal TextDecoder does', () => {
+  it('accepts and rejects the same bytes as a fatal TextDecoder', () => {
     const reference = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
     const decode = (value: Uint8Array) => {
       try {
@@ -67,7 +67,8 @@ describe('utf8', () => {
         return null
       }
     }
-    // Lead and continuation bytes are rare among uniform ones; favour them.
+    // Uniformly random bytes rarely form multi-byte sequences, so favour lead and continuation
+    // bytes.
     const tricky = fc.array(fc.constantFrom(0x25, 0x41, 0x80, 0xbf, 0xc0, 0xc2, 0xe0, 0xed, 0xa0, 0xef, 0xbb, 0xf0, 0x90, 0xf4, 0xf5, 0xff), { maxLength: 6 })
     fc.assert(
       fc.property(
@@ -91,17 +92,17 @@ describe('utf8', () => {
     ['a point above U+10FFFF', [0xf4, 0x90, 0x80, 0x80]],
     ['a cut sequence', [0xe2, 0x82]],
     ['a lone continuation', [0x80]]
-  ])('refuses %s', (_, list) => {
+  ])('rejects %s', (_, list) => {
     expect(fromUtf8(Uint8Array.from(list))).toBeNull()
   })
 
-  it('makes lone surrogates visible as a changed text', () => {
+  it('replaces a lone surrogate with U+FFFD', () => {
     expect(fromUtf8(utf8('a\ud800b'))).toBe('a\ufffdb')
   })
 })
 
-describe('little-endian integers', () => {
-  it('write what Node reads', () => {
+describe('little-endian integer encoding', () => {
+  it('writes bytes that Node’s Buffer reads back as the same number', () => {
     fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.bigInt(0n, 2n ** 64n - 1n), fc.maxSafeNat(), (small, wide, safe) => {
         expect(Buffer.from(u32le(small)).readUInt32LE()).toBe(small)
@@ -112,7 +113,7 @@ describe('little-endian integers', () => {
     expect(u32le(0xffff_ffff)).toEqual(Uint8Array.of(255, 255, 255, 255))
   })
 
-  it('refuse what does not fit', () => {
+  it('throws for values that are out of range or not integers', () => {
     for (const value of [-1, 2 ** 32, 0.5, NaN, Infinity]) expect(() => u32le(value)).toThrow(RangeError)
     for (const value of [-1, -1n, 2n ** 64n, 2 ** 53, 0.5, NaN, Infinity]) expect(() => u64le(value)).toThrow(RangeError)
   })

@@ -1,26 +1,30 @@
 /**
- * Byte strings as values: text forms, order, equality, joining. Everything here is plain ECMAScript or @noble/hashes and behaves the same in
- * a page, a worker, Node and the simulator.
+ * Helpers that encode, compare and concatenate byte strings. They use only ECMAScript and
+ * @noble/hashes, so they behave identically in a page, a worker, Node and the simulator.
  */
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js'
 
-/** Whole bytes, either case; nothing else, so no `0x`, no blanks. */
+/** Matches an even number of hex digits in either case, without a `0x` prefix or whitespace. */
 const HEX = /^(?:[0-9a-fA-F]{2})*$/
 
 export {
-  /** Lower-case hex, two digits a byte: the only text form of hashes and keys. */
+  /** Encodes bytes as lower-case hex, the only text form used for hashes and keys. */
   bytesToHex as toHex,
-  /** One new array with all parts in order. */
+  /** Concatenates byte arrays into a new array. */
   concatBytes as concat,
-  /** UTF-8. A lone surrogate has no UTF-8 form and becomes U+FFFD: admit user text by `text === fromUtf8(utf8(text))` where that matters. */
+  /**
+   * Encodes text as UTF-8. A lone surrogate has no UTF-8 form and becomes U+FFFD. Where that
+   * matters, validate user text with `text === fromUtf8(utf8(text))`.
+   */
   utf8ToBytes as utf8
 }
 
 const hexForms = new WeakMap<Uint8Array, string>()
 
 /**
- * `toHex` for bytes that are never written to again, remembered with the array: decoded messages, hashes and keys, which every reader looks up by
- * their hex form.
+ * Like `toHex`, but caches the result per array, so the array must never be modified afterwards.
+ * Use it for hashes, keys and fields of decoded messages, which are repeatedly looked up by their
+ * hex form.
  */
 export function hexOf(bytes: Uint8Array): string {
   let hex = hexForms.get(bytes)
@@ -28,19 +32,25 @@ export function hexOf(bytes: Uint8Array): string {
   return hex
 }
 
-/** The same text. An engine keeps the name of a property once, so a map finds it by its address and compares no letters. */
+/**
+ * Returns an interned copy of the string. JavaScript engines store each property name only once, so
+ * a Map can compare such strings by address instead of character by character.
+ */
 function single(text: string): string {
   const named = Object.create(null) as Record<string, true>
   named[text] = true
   return Object.keys(named)[0]!
 }
 
-/** The inverse of `toHex`; upper case is understood too. @returns null for anything but an even number of hex digits */
+/**
+ * Decodes lower-case or upper-case hex.
+ * @returns null unless the text is an even number of hex digits
+ */
 export function fromHex(text: string): Uint8Array | null {
   return HEX.test(text) ? hexToBytes(text) : null
 }
 
-/** Equal length and content. Not constant time: never compare secrets with it. */
+/** Compares length and content. It does not run in constant time, so never use it on secrets. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a === b) return true
   if (a.length !== b.length) return false
@@ -49,9 +59,9 @@ export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 /**
- * Lexicographic order of unsigned bytes, a prefix before its extensions: the order of hashes wherever a tie must fall the same way on all nodes.
- * It is also the order of the hex forms.
- * @returns negative, zero or positive, as `Array.prototype.sort` wants it
+ * Compares unsigned bytes lexicographically; a prefix sorts before any longer string. All nodes use
+ * this order to break ties between hashes in the same way. It matches the order of the hex forms.
+ * @returns a negative number, zero or a positive number, as `Array.prototype.sort` expects
  */
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const shared = Math.min(a.length, b.length)
@@ -62,14 +72,17 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length
 }
 
-/** `%` itself must be escaped, or data could smuggle an escape in. */
+/** The byte for `%`, which must be escaped so that input cannot inject an escape sequence. */
 const PERCENT = 0x25
 
 /**
- * Strict inverse of `utf8`: no overlong forms, no surrogates, no truncation, and a leading U+FEFF is kept (TextDecoder would drop it and two
- * byte strings would decode to one text). Made with `decodeURIComponent`, whose UTF-8 rules ECMA-262 fixes and which needs no host.
- * Linear time, but dear for non-ASCII: cap the length first.
- * @returns null when the bytes are not well-formed UTF-8
+ * Decodes UTF-8 strictly, rejecting overlong forms, surrogates and truncated sequences. A leading
+ * U+FEFF is preserved; TextDecoder would drop it, and two byte strings would then decode to the
+ * same text.
+ *
+ * It uses `decodeURIComponent`, whose UTF-8 rules are fixed by ECMA-262 and need no host API. The
+ * cost is linear but high for non-ASCII input, so limit the length first.
+ * @returns null if the bytes are not well-formed UTF-8
  */
 export function fromUtf8(bytes: Uint8Array): string | null {
   let text = ''
@@ -81,13 +94,19 @@ export function fromUtf8(bytes: Uint8Array): string | null {
   }
 }
 
-/** Unsigned 32 bits, little-endian (the byte order of SSZ). @throws RangeError unless an integer in [0, 2³²) */
+/**
+ * Encodes an unsigned 32-bit integer in little-endian order, as SSZ does.
+ * @throws RangeError unless the value is an integer in [0, 2³²)
+ */
 export function u32le(value: number): Uint8Array {
   if (!Number.isInteger(value) || value < 0 || value > 0xffff_ffff) throw new RangeError(`not a u32: ${value}`)
   return Uint8Array.of(value, value >> 8, value >> 16, value >> 24)
 }
 
-/** Unsigned 64 bits, little-endian (the byte order of SSZ). A number must be a safe integer. @throws RangeError outside [0, 2⁶⁴) */
+/**
+ * Encodes an unsigned 64-bit integer in little-endian order, as SSZ does.
+ * @throws RangeError if the value is outside [0, 2⁶⁴) or is a number that is not a safe integer
+ */
 export function u64le(value: bigint | number): Uint8Array {
   if (typeof value === 'number' && !Number.isSafeInteger(value)) throw new RangeError(`not a u64: ${value}`)
   const wide = BigInt(value)

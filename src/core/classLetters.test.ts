@@ -16,21 +16,21 @@ const ADDRESSES = [
   '127.0.0.1'
 ]
 
-it.each(ADDRESSES)('six letters without vowels lead to %s', address => {
+it.each(ADDRESSES)('round-trips %s through a join code of six consonants', address => {
   const letters = lettersOfAddress(address)!
   expect(letters).toMatch(/^[B-DF-HJ-NP-TV-Z]{6}$/)
   expect(addressOfLetters(letters)).toBe(address)
 })
 
-it('no two addresses share their letters', () => {
+it('gives distinct addresses distinct join codes', () => {
   const all = Array.from({ length: 20_000 }, (_, n) => `10.${n % 251}.${n % 241}.${n % 83}:8080`)
   expect(new Set(all.map(lettersOfAddress)).size).toBe(new Set(all).size)
 })
 
-it.each(['192.168.1.5:3000', '8.8.8.8:8080', 'class.local:8080', '172.32.0.1:8080', '192.168.1.5:8080/room', '[::1]:8080', ''])('%s has none', address => {
+it.each(['192.168.1.5:3000', '8.8.8.8:8080', 'class.local:8080', '172.32.0.1:8080', '192.168.1.5:8080/room', '[::1]:8080', ''])('returns no join code for the unsupported address "%s"', address => {
   expect(lettersOfAddress(address)).toBeNull()
 })
 
-it('letters that nobody was given lead nowhere', () => {
+it('returns no address for a malformed join code', () => {
   expect(['NEBOLO', 'BCDFG', 'BCDFGHJ', '', 'BCDFG8'].map(addressOfLetters)).toEqual([null, null, null, null, null])
 })

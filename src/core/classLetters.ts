@@ -1,22 +1,27 @@
 /**
- * Six letters that lead to a server in the same network: they hold its address, so that nobody has to keep a list of classes. Without vowels no word comes about by chance, and letters with
- * vowels are known for those that lead nowhere (node/classroom/letters.ts).
+ * Converts between the address of a server on the local network and a six-letter join code. The
+ * code contains the address, so no directory of classes is needed. The alphabet has no vowels,
+ * which prevents accidental words and distinguishes these codes from the pronounceable room codes
+ * that contain no address.
  */
 const LETTERS = 'BCDFGHJKLMNPQRSTVWXYZ'
 const LENGTH = 6
 const SPACE = LETTERS.length ** LENGTH
-/** Neighbours get letters that look unlike, and most slips of the hand meet no address. The second number undoes the first one (modulo SPACE). */
+/**
+ * Multiplying by the first number gives neighbouring addresses dissimilar codes, so most typing
+ * errors do not reach another server. The second number is its inverse modulo `CODE_COUNT`.
+ */
 const [SPREAD, GATHER] = [53_006_378, 56_687_942] as const
 
-/** Where people let a server listen; other ports have no room in six letters. */
+/** The ports that servers commonly listen on. Six letters are too few to encode any others. */
 const PORTS = [8080, 8081, 80, 8000] as const
-/** Addresses that only the same network knows: the first one of each block, and how many there are. */
+/** The private IPv4 ranges, each given as its first address and its number of addresses. */
 const BLOCKS = [
   [0x0a_00_00_00, 2 ** 24],
   [0xac_10_00_00, 2 ** 20],
   [0xc0_a8_00_00, 2 ** 16]
 ] as const
-/** This machine, at any port. */
+/** The loopback address, which can be encoded with any port. */
 const LOOPBACK = 0x7f_00_00_01
 const ALL_PORTS = 2 ** 16
 
@@ -30,7 +35,10 @@ function letter(value: number): string {
   return letters
 }
 
-/** @param address as people type it: `192.168.1.5:8080` @returns null: it does not fit */
+/**
+ * @param address an address as a user types it, such as `192.168.1.5:8080`
+ * @returns the join code, or null if the address cannot be encoded
+ */
 export function lettersOfAddress(address: string): string | null {
   const [, host = '', port = '80'] = /^(\d+\.\d+\.\d+\.\d+)(?::(\d+))?$/.exec(address) ?? []
   const ip = host.split('.').reduce((sum, byte) => 256 * sum + Number(byte), 0)
@@ -44,7 +52,10 @@ export function lettersOfAddress(address: string): string | null {
   return null
 }
 
-/** @param letters in capitals @returns null: no address has them */
+/**
+ * @param letters a join code in upper case
+ * @returns the address, or null if the code does not encode one
+ */
 export function addressOfLetters(letters: string): string | null {
   const digits = Array.from(letters, each => LETTERS.indexOf(each))
   if (digits.length !== LENGTH || digits.includes(-1)) return null

@@ -1,4 +1,8 @@
-/** What a class signs, a student's first words and the wishes of its server. Apart from the chain's own messages: no other signature can be taken for one of these. */
+/**
+ * Returns the hash to sign for a classroom message, which is a student's join request or a command
+ * from the class server. It has its own domain tag, so no signature on a chain message can pass as
+ * a classroom signature.
+ */
 import { fromHex, utf8 } from './bytes'
 import { taggedHash } from './crypto/hash'
 

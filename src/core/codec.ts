@@ -1,12 +1,13 @@
 /**
- * Canonical bytes, one decoder. A value has exactly one encoding: what does not re-encode to the same bytes is refused, so that no two
- * spellings of one message exist. Decoding never throws; it gives a value or a typed failure.
+ * Canonical SSZ encoding and decoding. Each value has exactly one encoding, because the decoder
+ * rejects bytes that do not re-encode to themselves. `decode` never throws; it returns a value or a
+ * typed failure.
  */
 import { MAX_BLOCK_BYTES } from './limits'
 import { assert, fail, ok } from './result'
 import type { Result } from './result'
 
-/** Bytes with the view that reads numbers from them. */
+/** A byte array and a DataView over the same memory. */
 interface ByteViews {
   uint8Array: Uint8Array
   dataView: DataView
@@ -21,14 +22,17 @@ export interface Schema<T> {
   value_deserializeFromBytes(data: ByteViews, start: number, end: number): T
 }
 
-/** No message is longer: a range reply is the longest, and it is cut to fit. */
+/**
+ * Default size limit for decoding. The largest message is a range reply, which is truncated to fit.
+ */
 const MAX_MESSAGE_BYTES = 8 * MAX_BLOCK_BYTES
-/** What is longer gets a buffer of its own. */
+/** Size of the scratch buffer. Longer values get their own buffer. */
 const BENCH_BYTES = 64 * 1024
 
 /**
- * Where values become bytes and bytes values. Almost everything that is encoded is some hundred bytes long, and for those a new buffer with its view costs more than the writing.
- * Nothing that is read from here shares its memory.
+ * Shared scratch buffer for encoding and decoding. Most values are a few hundred bytes long, and
+ * for them allocating a buffer and a DataView costs more than the encoding. Results never share
+ * memory with this buffer.
  */
 const bench: ByteViews = viewsOf(new Uint8Array(BENCH_BYTES))
 
@@ -43,7 +47,7 @@ export function encode<T>(schema: Schema<T>, value: T): Uint8Array {
   return bench.uint8Array.slice(0, size)
 }
 
-/** One byte, and the value behind it. */
+/** Encodes `value` after a single prefix byte. */
 export function encodeBehind<T>(first: number, schema: Schema<T>, value: T): Uint8Array {
   const size = 1 + schema.value_serializedSize(value)
   const written = size > BENCH_BYTES ? viewsOf(new Uint8Array(size)) : bench
@@ -52,7 +56,7 @@ export function encodeBehind<T>(first: number, schema: Schema<T>, value: T): Uin
   return written === bench ? bench.uint8Array.slice(0, size) : written.uint8Array
 }
 
-/** @returns whether this value is written with just these bytes */
+/** Returns whether `value` encodes to exactly `bytes`. */
 function isWrittenAs<T>(schema: Schema<T>, value: T, bytes: Uint8Array): boolean {
   if (schema.value_serializedSize(value) !== bytes.length) return false
   const written = bytes.length > BENCH_BYTES ? viewsOf(new Uint8Array(bytes.length)) : bench
@@ -68,8 +72,10 @@ function read<T>(schema: Schema<T>, bytes: Uint8Array): T {
 }
 
 /**
- * @param maxBytes cap for this kind of message, checked before anything is read
- * @returns `too-large`, `malformed` (with the library's reason) or `not-canonical`
+ * Decodes untrusted bytes.
+ * @param maxBytes size limit for this kind of message, checked before any byte is read
+ * @returns the value, or the failure `too-large`, `malformed` (with the SSZ library's reason) or
+ *   `not-canonical`
  */
 export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number = MAX_MESSAGE_BYTES): Result<T> {
   if (bytes.length > maxBytes) return fail('too-large', `${bytes.length} bytes, ${maxBytes} allowed`)
@@ -81,7 +87,7 @@ export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number
   }
 }
 
-/** Of bytes that this code has written or let in before. */
+/** Decodes bytes that this node has encoded or validated earlier. A failure is a bug and throws. */
 export function decodeChecked<T>(schema: Schema<T>, bytes: Uint8Array): T {
   const decoded = decode(schema, bytes)
   assert(decoded.ok, 'bytes that were checked before can be read')

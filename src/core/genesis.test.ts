@@ -18,7 +18,7 @@ const codeOf = (change: Partial<Genesis>) => {
   return checked.ok ? 'ok' : checked.code
 }
 
-describe('a genesis from a peer, a link or a file', () => {
+describe('genesis validation', () => {
   it.each<[string, Partial<Genesis>]>([
     ['rules that are older than the schema', { schemaVersion: 2 }],
     ['rules that are not known here', { schemaVersion: RULES_VERSION + 1 }],
@@ -48,11 +48,11 @@ describe('a genesis from a peer, a link or a file', () => {
     ['nobody', { agents: [] }],
     ['somebody twice', { agents: [genesis.agents[0]!, genesis.agents[0]!] }],
     ['a key of small order', { agents: [{ ...genesis.agents[0]!, publicKey: new Uint8Array(32) }] }]
-  ])('is refused: %s', (_, change) => {
+  ])('rejects a genesis with %s', (_, change) => {
     expect(codeOf(change)).toBe('bad-genesis')
   })
 
-  it('is accepted at the edges', () => {
+  it('accepts parameters at their minimum and maximum values', () => {
     expect(codeOf({})).toBe('ok')
     for (const leakAfter of [shortestLeak(genesis), LONGEST_LEAK]) expect(codeOf({ leakAfter, minCommittee: 1 }), 'R12').toBe('ok')
     expect(codeOf({ ...config({ blockIntervalMs: 100, slotMs: 20 }), epochLength: 1, heartbeatTtl: 1, membership: MEMBERSHIP_INVITED, minCommittee: 1 })).toBe(
@@ -61,7 +61,7 @@ describe('a genesis from a peer, a link or a file', () => {
     expect(codeOf({ ...config({ blockIntervalMs: 86_400_000, slotMs: 600_000 }), epochLength: 10_000, heartbeatTtl: 10_000 })).toBe('ok')
   })
 
-  it('survives its bytes, and the largest one fits', () => {
+  it('round-trips through its encoding and accepts the maximum number of founders', () => {
     const decoded = decodeGenesis(encode(Genesis, genesis))
     expect(decoded).toEqual({ ok: true, value: genesis })
     const founders = Array.from({ length: MAX_GENESIS_AGENTS }, (_, i) => ({ publicKey: signerAt(i).publicKey, name: `A ${i}` }))
@@ -69,7 +69,7 @@ describe('a genesis from a peer, a link or a file', () => {
     expect(decodeGenesis(encode(Genesis, large)).ok).toBe(true)
   })
 
-  it('any bytes and any bit flip give a genesis or a typed failure, never an exception', () => {
+  it('returns a genesis or a typed failure for random or bit-flipped bytes, and never throws', () => {
     const bytes = encode(Genesis, genesis)
     const codes = /^(too-large|malformed|not-canonical|bad-genesis)$/
     fc.assert(
@@ -88,8 +88,8 @@ describe('a genesis from a peer, a link or a file', () => {
   })
 })
 
-describe('the state of height 0', () => {
-  it('is a function of the genesis: every node comes to the same root, and every parameter of the genesis to another network id', () => {
+describe('genesis state', () => {
+  it('derives the same root from equal geneses, and a different network id when a parameter changes', () => {
     expect(toHex(genesisState(genesis, new StateIndex()).root)).toBe(toHex(genesisState(structuredClone(genesis), new StateIndex()).root))
     const ids = [
       genesis,
@@ -101,7 +101,7 @@ describe('the state of height 0', () => {
     expect(new Set(ids).size).toBe(ids.length)
   })
 
-  it('the founders vote from the first block on if they are enough, else the first of them alone', () => {
+  it('makes all founders validators if they reach the minimum committee size, and otherwise only the first', () => {
     expect(genesisState(genesis, new StateIndex()).currentSet.total).toBe(4)
     for (const founders of [1, 2, 3]) expect(createNetwork(founders).tree.final.state!.currentSet.total).toBe(1)
     expect(createNetwork(2, { minCommittee: 1 }).tree.final.state!.currentSet.total).toBe(2)

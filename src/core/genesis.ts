@@ -1,4 +1,7 @@
-/** Network parameters and the state before the first block. Whoever opens a network makes one; its hash is the network id. */
+/**
+ * Creates and validates a genesis, which holds a network's parameters and its state before the
+ * first block. The node that opens a network creates the genesis, and its hash is the network id.
+ */
 import { toHex } from './bytes'
 import { nameToBytes } from './names'
 import { isAcceptableKey } from './crypto/ed25519'
@@ -18,23 +21,27 @@ import { WorldState } from './state/worldState'
 import type { StateIndex, StateView } from './state/worldState'
 import { decode } from './codec'
 
-/** Milli-units: balances are integers, screens divide by 1000. */
+/**
+ * Default amounts, in thousandths of a unit. Balances are integers, and the UI divides them by
+ * 1000.
+ */
 const DEFAULT_TREASURY = 1_000_000_000_000n
 const DEFAULT_GRANT = 100_000n
 const DEFAULT_REWARD = 1_000n
 const DEFAULT_PENALTY = 100n
-/** The pace of a playground: a family's own ten seconds are long for people who watch. */
+/** Block interval of a playground room. A family's default of ten seconds is too slow to watch. */
 const PLAYGROUND_INTERVAL_MS = 2000
 
-/** Networks of version 3 of the rules, as they were opened then. */
+/** Parameters of networks that were opened under version 3 of the rules. */
 export const OLD_PARAMETERS = { schemaVersion: STATE_VERSION, epochLength: 4, lookahead: 3 } as const
 /**
- * A network whose authority anchors it when people leave can do with a short look-ahead: a newcomer votes
- * four to six blocks after its registration.
+ * Parameters of a network whose authority issues a recovery checkpoint when validators leave. Such
+ * a network needs only a short look-ahead, so a newcomer votes four to six blocks after it
+ * registers.
  */
 export const CARRIES_ON = { schemaVersion: RULES_VERSION, epochLength: 2, lookahead: 2 } as const
 
-/** Parameters of a playground network. */
+/** Default parameters of a playground network. */
 const DEFAULT_PARAMETERS = {
   ...CARRIES_ON,
   heartbeatTtl: 16,
@@ -52,14 +59,16 @@ const DEFAULT_PARAMETERS = {
 export interface Founder {
   publicKey: Uint8Array
   name: string
-  /** Milli-units, besides the balance. */
+  /** Initial deposit in thousandths of a unit, in addition to the balance. */
   deposit?: bigint
 }
 
-/** The family that a room begins with unless told: the one that is explained in a sentence. */
+/** The family of a new room unless another is chosen. Midnight is the simplest to explain. */
 const FIRST_FAMILY = 'midnight'
 
-/** A family's first mode at the pace of a playground. */
+/**
+ * Returns `config`, or the first mode of the default family, with the playground's block interval.
+ */
 export function playgroundConfig(config?: ChainConfig): ChainConfig {
   const first = FAMILIES.find(({ name }) => name === FIRST_FAMILY)
   assert(first !== undefined, 'the first family is registered')
@@ -93,12 +102,16 @@ export function createGenesis(options: NetworkOptions): Genesis {
     balance: DEFAULT_GRANT,
     deposit: founder.deposit ?? 0n
   }))
-  // Where deposits decide, any number of free keys could put together what each was given.
+  // Stake rooms give no registration grant, because keys are free and an attacker could pool the
+  // grants of many keys into a deposit.
   const grant = parameters.membership === MEMBERSHIP_STAKE ? { registrationGrant: 0n } : {}
   return { ...DEFAULT_PARAMETERS, ...grant, ...parameters, config, name: nameToBytes(name), time, salt, agents, plots: [...plots] }
 }
 
-/** @returns `bad-genesis` with the reason, for bytes that came from a peer, a link or a file */
+/**
+ * Validates a genesis received from a peer, a link or a file.
+ * @returns the genesis, or the failure `bad-genesis` with the reason
+ */
 export function checkGenesis(genesis: Genesis): Result<Genesis> {
   const refuse = (detail: string) => fail('bad-genesis', detail)
   if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return refuse(`version ${genesis.schemaVersion} is not known here`)
@@ -120,7 +133,10 @@ export function checkGenesis(genesis: Genesis): Result<Genesis> {
   return ok(genesis)
 }
 
-/** R12: the fewest heights after which a branch's own sets hold nobody any more who has been silent all along. */
+/**
+ * Returns the minimum leak length (R12). After this many heights, the validator sets of a branch no
+ * longer contain any member that has been silent throughout.
+ */
 export function shortestLeak({ heartbeatTtl, epochLength, lookahead }: Pick<Genesis, 'heartbeatTtl' | 'epochLength' | 'lookahead'>): number {
   return heartbeatTtl + (lookahead + 2) * epochLength
 }
@@ -129,7 +145,8 @@ function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
   if (!isNobody(authority)) return 'a room goes on by its authority or by a leak, not by both'
-  // A set that falls back to its senior could be one member of many: then the others might have a quorum, too.
+  // With a higher minimum, a set could fall back to its longest-registered member alone, while the
+  // other members might still form a quorum.
   if (minCommittee !== 1) return 'a leak needs a committee from the first member on'
   const shortest = shortestLeak(genesis)
   return leakAfter < shortest || leakAfter > LONGEST_LEAK ? `a leak outside ${shortest} … ${LONGEST_LEAK} heights` : null
@@ -140,15 +157,22 @@ export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {
   return decoded.ok ? checkGenesis(decoded.value) : decoded
 }
 
-/** All zero: no authority. */
+/** Returns whether the key is all zeros, which means that the network has no authority. */
 export function isNobody(key: Uint8Array): boolean {
   return key.every(byte => byte === 0)
 }
 
-/** By the very object, which is never changed: all nodes of a process, and all parts of a node, begin with one tree. Its nodes cannot be written to; a view can. */
+/**
+ * Caches the state tree per genesis object, which is never modified. All nodes in a process, and
+ * all components of a node, therefore start from one shared tree. The cache holds the immutable
+ * root node because a view of it would be mutable.
+ */
 const genesisTrees = new WeakMap<Genesis, StateView['node']>()
 
-/** The state of height 0. The founders are alive and, if enough, the first validators. */
+/**
+ * Returns the state at height 0. The founders are alive and, if there are enough of them, form the
+ * first validator set.
+ */
 export function genesisState(genesis: Genesis, index: StateIndex): WorldState {
   const tree = genesisTrees.get(genesis)
   if (tree !== undefined) return WorldState.of(State.getViewDU(tree), index)
@@ -167,7 +191,7 @@ function makeGenesisState(genesis: Genesis, index: StateIndex): WorldState {
   value.blocks.schemaVersion = genesis.schemaVersion
   value.blocks.chain.timestamp = genesis.time
   value.blocks.chain.seed = seed
-  // Heights 1 and 2 draw from different seeds, too.
+  // Heights 1 and 2 must rank their proposers with different beacon values, like all later heights.
   value.blocks.chain.previousSeed = taggedHash('seed', seed)
   value.blocks.config.active = genesis.config
   const seats = [...committee(value.agents.records, genesis.schemaVersion < SHARE_RULES ? value.agents.plots : { proved: null }, 0, genesis)]

@@ -1,168 +1,322 @@
-/** Every bound of the core, each with its reason. docs/LIMITS.md shows those that people meet. */
+/**
+ * The size and count limits of the core, each with its reason. docs/LIMITS.md lists the limits that
+ * users can run into and is generated from these comments, so keep their form "what: why".
+ */
 
-/** Longest name of an agent, in UTF-8: fits one SSZ leaf and one line on a phone. */
+/**
+ * Maximum length of an agent's name in UTF-8: it fits in one SSZ leaf and on one line of a phone
+ * screen.
+ */
 export const MAX_NAME_BYTES = 32
-/** Longest payload of a transaction: a change of configuration with the signatures of a hundred validators needs about 10 kB. */
+/**
+ * Maximum size of a transaction payload: a configuration change signed by a hundred validators
+ * needs about 10 kB.
+ */
 export const MAX_PAYLOAD_BYTES = 16 * 1024
-/** Signatures under a change of configuration. */
+/** Maximum number of validator signatures on a configuration change. */
 export const MAX_APPROVALS = 128
-/** A family's own parameters, encoded. */
+/** Maximum size of a family's encoded parameters. */
 export const MAX_PARAMETER_BYTES = 256
-/** What a family remembers from block to block, encoded. */
+/** Maximum size of the encoded state that a family carries from block to block. */
 export const MAX_MEMORY_BYTES = 256
-/** Epochs of validator sets decided in advance (R9). */
+/** Maximum number of epochs for which validator sets are decided in advance (R9). */
 export const MAX_LOOKAHEAD_EPOCHS = 8
 /**
- * Epochs that a change of configuration may be put off beyond the earliest one: some nine minutes at a playground's pace. Until it is in force it keeps every other change out, and
- * nobody can take it back.
+ * Maximum delay of a configuration change beyond its earliest epoch: a pending change blocks all
+ * others and cannot be withdrawn. This is about four minutes with the playground defaults.
  */
 export const MAX_CONFIG_NOTICE_EPOCHS = 64
-/** Plots of one owner, of which the oldest gives way: whoever begins with the one that comes by itself, and doubles all it has each time, needs 14 for the space that counts. */
+/**
+ * Maximum plots per owner (a new plot replaces the oldest): an owner who starts with the automatic
+ * plot and doubles its total space each time needs 14 plots to reach the space that a room counts.
+ */
 export const MAX_PLOTS_PER_OWNER = 16
-/** Answers of plots that one transaction shows: an owner of all space there is has sixteen a height on average, and more than this once in ten million. */
+/**
+ * Maximum shares in one transaction: an owner of all the space finds 16 per height on average, and
+ * exceeds this limit once in ten million heights.
+ */
 export const MAX_SHARES = 40
-/** Answers that count in one block: a node computes a page for each, 0.2 ms. A single owner's, of the two heights that are open, always fit. */
+/**
+ * Maximum shares counted in one block: verifying a share means computing a plot page, which takes
+ * 0.2 ms. One owner's shares for both open heights always fit.
+ */
 export const MAX_BLOCK_SHARES = 128
-/** Owners whose proved space is remembered: nearly twice the largest set, in what a custom kind may keep. */
+/**
+ * Maximum owners whose proved space is recorded: this is nearly twice the largest validator set and
+ * fits in the storage of one custom kind.
+ */
 export const MAX_PROVERS = 240
-/** Of a plot that somebody makes: what is made in a second, and what a room counts of one owner unless it says otherwise. */
+/**
+ * Size range of a plot that a user creates: the minimum takes a second to create, and the maximum
+ * is the space that a room counts per owner by default.
+ */
 export const PLOT_BYTES = { least: 1 << 20, most: 1 << 26 } as const
-/** The largest plot of a server or a miner, from version 6 of the rules on: the path that proves a leaf of it just fits into a claim. */
+/**
+ * Maximum plot size for a server or miner, from version 6 of the rules: the Merkle path of one of
+ * its leaves just fits in a claim.
+ */
 export const LARGEST_PLOT_BYTES = 1 << 29
-/** All plots of one agent: one place belongs to the small plot that comes by itself. */
+/**
+ * Maximum total size of one agent's plots: one plot entry is reserved for the small automatic plot.
+ */
 export const MOST_SPACE_BYTES = (MAX_PLOTS_PER_OWNER - 1) * LARGEST_PLOT_BYTES
-/** Plots registered on the chain: once there are so many, a new one takes the place of one whose owner is not here any more. */
+/**
+ * Maximum plots registered on the chain: when the register is full, a new plot replaces one whose
+ * owner is no longer present.
+ */
 export const MAX_PLOTS = 1 << 16
-/** Transactions in a block: 512 transfers are about 100 kB and some 50 ms to check cold. */
+/**
+ * Maximum transactions in a block: 512 transfers take about 100 kB and about 50 ms to verify with a
+ * cold cache.
+ */
 export const MAX_BLOCK_TRANSACTIONS = 512
-/** Longest block: one data-channel message after chunking, and room for 512 transfers. */
+/** Maximum size of a block: it fits in one chunked data-channel message and holds 512 transfers. */
 export const MAX_BLOCK_BYTES = 256 * 1024
-/** What a block needs beside its transactions: header, claim, random number, signature. */
+/** Bytes of a block reserved for its header, claim, VRF proof and signature. */
 export const BLOCK_HEADROOM_BYTES = 4096
-/** The family's evidence inside a header: a proof of space with a Merkle path of 24 steps needs about 800 bytes. */
+/**
+ * Maximum size of the family's claim in a header: a proof of space with a 24-step Merkle path needs
+ * about 800 bytes.
+ */
 export const MAX_CLAIM_BYTES = 1024
-/** Validators in one set: a certificate then stays below 13 kB. */
+/** Maximum validators in one set: this keeps a certificate below 13 kB. */
 export const MAX_VALIDATORS = 128
-/** Agents in the registry: its Merkle tree then has 20 levels. */
+/** Maximum agents in the registry: this gives its Merkle tree 20 levels. */
 export const MAX_AGENTS = 1 << 20
-/** Agents written into a genesis: as many as can sit in one validator set; with it a genesis stays below its 16 KiB. */
+/**
+ * Maximum agents in a genesis: this matches the largest validator set and keeps a genesis below its
+ * 32 KiB limit.
+ */
 export const MAX_GENESIS_AGENTS = 128
-/** Block records kept in the state, for heartbeats and evidence to refer to: twice the longest heartbeat lifetime of a room. So many blocks are an era. */
+/**
+ * Number of recent block records in the state, which heartbeats and evidence refer to. It is also
+ * the length of an era, in blocks.
+ */
 export const RECENT_HASHES = 256
-/** Eras whose roots the state keeps: all heights that fit into 32 bits. */
+/** Maximum era roots in the state: this covers every 32-bit height. */
 export const MAX_ERAS = 1 << 24
-/** Offers and alliances whose records are kept: a new one takes the place of the oldest once that has ended. A class that forms one a minute fills it in three days. */
+/**
+ * Maximum records of alliances and offers: a new record replaces the oldest once that has ended. A
+ * class that forms one alliance per minute reaches the limit in three days.
+ */
 export const MAX_ALLIANCES = 4096
-/** Alliances that one agent may be in, and members of one: the record of an agent stays below 600 bytes. */
+/**
+ * Maximum alliances per agent and members per alliance: this keeps an agent's record below 600
+ * bytes.
+ */
 export const MAX_ALLIANCES_PER_AGENT = 8
 export const MAX_ALLIANCE_MEMBERS = 8
-/** Agents whose trust in one agent is remembered: strangers of a large network crowd out the faintest first. */
+/**
+ * Maximum incoming trust relations stored per agent: in a large network, new relations evict the
+ * weakest first.
+ */
 export const MAX_RELATIONS_PER_AGENT = 64
-/** Memes whose records are kept: about 2 MB; older ones have no influence left and give way. */
+/**
+ * Maximum meme records in the state: they take about 2 MB. Older memes have no influence left and
+ * are replaced.
+ */
 export const MAX_MEMES = 8192
-/** Reactions to one meme that count: two classes. */
+/** Maximum reactions counted per meme: this is enough for two classes. */
 export const MAX_REACTIONS = 64
-/** Recent memes that a new one is compared with. */
+/** Number of recent memes that a new meme is compared with. */
 export const MAX_SKETCHES = 64
-/** Sketch of a meme's content: the 64 smallest of its 32-bit shingle hashes. */
+/** Size of a meme's content sketch, which holds its 64 smallest 32-bit shingle hashes. */
 export const SKETCH_BYTES = 64 * 4
-/** Content of a meme: drawings and texts, no photographs. */
+/**
+ * Maximum size of a meme's content: this is enough for drawings and text, but not for photographs.
+ */
 export const MAX_RECIPE_BYTES = 4096
-/** 280 characters of at most four bytes. */
+/** Maximum size of a caption: it has up to 280 characters of up to four bytes each. */
 export const MAX_CAPTION_BYTES = 4 * 280
-/** Tags of a meme, 24 characters each of at most four bytes. */
+/**
+ * Maximum tags per meme and size of one tag, which has up to 24 characters of up to four bytes
+ * each.
+ */
 export const MAX_MEME_TAGS = 4
 export const MAX_TAG_BYTES = 4 * 24
-/** Memes that one meme refers to, and agents that it is meant for: each costs a write. */
+/**
+ * Maximum memes that a meme references and agents that it targets: each one costs a state write.
+ */
 export const MAX_MEME_REFERENCES = 8
 export const MAX_MEME_TARGETS = 8
-/** Drama events that the state keeps: older ones are folded into one hash. */
+/** Maximum drama events in the state: older events are folded into a single hash. */
 export const MAX_DRAMA_EVENTS = 256
-/** Agents that one drama event names, and ids that it refers to. */
+/** Maximum participants and referenced ids in one drama event. */
 export const MAX_DRAMA_PARTICIPANTS = 8
 export const MAX_DRAMA_REFS = 4
-/** Conflicts that the state keeps: a new one waits until the oldest is decided. */
+/**
+ * Maximum conflicts in the state: when the list is full, a new conflict must wait until the oldest
+ * is decided.
+ */
 export const MAX_CONFLICTS = 64
-/** Opinions on one conflict that are counted: as many as the largest set has validators. */
+/** Maximum opinions counted per conflict: this matches the size of the largest validator set. */
 export const MAX_BALLOTS = 128
-/** Evidence of a conflict: two transactions of the largest kind that divergence is about. */
+/**
+ * Maximum size of a conflict's evidence: it holds two divergent transactions of the largest kind
+ * that can be disputed.
+ */
 export const MAX_CONFLICT_EVIDENCE_BYTES = 12 * 1024
-/** Siblings between an agent's record and a state root: 25 today. */
+/**
+ * Maximum sibling hashes between an agent's record and the state root: the current schema needs 25.
+ */
 export const MAX_RECORD_BRANCH = 32
-/** Entries of the agenda: one per alliance and conflict that the state can hold. */
+/** Maximum agenda entries: each alliance and each conflict in the state needs one. */
 export const MAX_AGENDA = MAX_ALLIANCES + MAX_CONFLICTS
-/** Custom kinds of transitions with a memory, its bytes, and the bytes of one action: they share the room of one meme. */
+/**
+ * Maximum custom transaction kinds that store data, and maximum sizes of that data and of one
+ * action. A kind can store as many bytes as one meme.
+ */
 export const MAX_CUSTOM_KINDS = 16
 export const MAX_CUSTOM_BYTES = 4096
 export const MAX_CUSTOM_ACTION_BYTES = 2048
-/** A body no longer than this rides along with its announcement; a longer one is asked for by hash. */
+/**
+ * Maximum size of a block body that is sent with its announcement. Peers request larger bodies by
+ * hash.
+ */
 export const INLINE_BODY_BYTES = 16 * 1024
 /**
- * Blocks in one answer to a range request: two seconds of execution at most, and small empty blocks fit into one frame. Over a leak (R12) as many as `HEIGHT_WINDOW`: no
- * certificate lies in between.
+ * Maximum blocks in one range reply: they execute within two seconds, and small empty blocks fit in
+ * one frame. A reply that spans a leak (R12) may hold up to `HEIGHT_WINDOW` blocks, because a leak
+ * contains no certificates.
  */
 export const MAX_RANGE_BLOCKS = 64
-/** R12: the longest leak, heights. Who comes back gets the stretch without certificates and the certificate behind it in one answer. */
+/**
+ * Maximum length of a leak (R12), in heights: a returning node must receive the uncertified blocks
+ * and the certificate that follows them in one reply.
+ */
 export const LONGEST_LEAK = 56
-/** Bodies asked for in one request: the proposals of one height in a small room. */
+/** Maximum bodies in one request: this covers the proposals of one height in a small room. */
 export const MAX_BODY_REQUEST = 16
-/** Proposals in one answer about heights that are not final: two heights of a class of thirty; the round that is being decided comes first. */
+/**
+ * Maximum proposals in one rounds reply: this covers two heights in a class of thirty. The round
+ * that is being decided has priority.
+ */
 export const MAX_ROUND_ANNOUNCES = 64
-/** Votes in that answer: two heights at which each of the largest set notarises and finalises. */
+/**
+ * Maximum votes in one rounds reply: this covers two heights at which every member of the largest
+ * set notarises and finalises.
+ */
 export const MAX_ROUND_VOTES = 512
-/** Certificates in that answer: one per height over a long lag, 64 × 13 kB at worst. */
+/**
+ * Maximum certificates in one rounds reply: this allows one per height after a long lag, at most 64
+ * × 13 kB.
+ */
 export const MAX_ROUND_CERTIFICATES = 64
-/** How far above the final block anything from a peer is looked at, heights: so long may a tentative chain grow in a room that leaks (R12). */
+/**
+ * Maximum distance above the final block at which peer messages are processed, in heights: a
+ * tentative chain can grow this long in a room with a leak (R12).
+ */
 export const HEIGHT_WINDOW = 256
 /**
- * Longest tentative chain, blocks above the final one: an anchor makes all of it final and stands in a block above it, and who comes back needs both, with a certificate,
- * in one answer of `MAX_RANGE_BLOCKS`. In a room that leaks it is `HEIGHT_WINDOW`.
+ * Maximum length of a tentative chain, in blocks above the final block: a recovery checkpoint
+ * finalises the whole chain and is included in a later block, and a returning node needs both, with
+ * a certificate, in one reply of `MAX_RANGE_BLOCKS`. In a room with a leak the limit is
+ * `HEIGHT_WINDOW`.
  */
 export const MAX_TENTATIVE_HEIGHTS = 48
-/** Proposals kept on one parent that a quorum or this node has voted for, and on all others of a height together: one per validator in the largest set, and as many again. */
+/**
+ * Maximum proposals stored per height: this is twice the largest validator set. The limit applies
+ * separately to each parent that a quorum or this node has voted for, and to all other parents
+ * together.
+ */
 export const MAX_PROPOSALS_PER_HEIGHT = 256
-/** Proposals of one maker at one height, beside those that a quorum or this node has voted for: an honest one has a block on each parent that a healing network made it turn to. */
+/**
+ * Maximum proposals by one proposer at one height, apart from those that a quorum or this node has
+ * voted for: while a partition heals, an honest proposer may build one block on each parent that it
+ * switches to.
+ */
 export const MAX_PROPOSALS_OF_ONE = 16
-/** Blocks of one proposer on one parent: the honest one, or the two that convict. */
+/**
+ * Maximum blocks by one proposer on one parent: an honest proposer makes one, and two are enough to
+ * prove equivocation.
+ */
 export const MAX_TWINS = 2
-/** Announcements that wait for a parent nobody has sent yet: the oldest goes first, and it can be asked for again. */
+/**
+ * Maximum announcements waiting for an unknown parent: the oldest is dropped first and can be
+ * requested again.
+ */
 export const MAX_ORPHANS = 256
-/** Parents that are asked for because blocks of one proposer wait for them: a liar can make as many as it likes. What is above is let go, and comes again with the rounds. */
+/**
+ * Maximum missing parents requested for the blocks of one proposer: a Byzantine proposer can invent
+ * any number of them. Blocks over the limit are dropped and arrive again in a rounds reply.
+ */
 export const MAX_PARENTS_PER_PROPOSER = 16
-/** Transactions waiting in the mempool: ten full blocks; a worse-paying one makes room, but each member of the sets keeps an equal part. */
+/**
+ * Maximum transactions in the mempool: this is about ten full blocks. When it is full, a
+ * transaction with a lower fee is evicted, but each validator keeps an equal share of the space.
+ */
 export const MAX_MEMPOOL_TRANSACTIONS = 5000
-/** Transactions of one sender waiting there: nobody fills the pool alone, and a burst from a lesson still fits. */
+/**
+ * Maximum mempool transactions per sender: one sender cannot fill the pool, but a burst of
+ * transactions during a lesson still fits.
+ */
 export const MAX_MEMPOOL_PER_SENDER = 64
-/** Final blocks whose state and header stay in memory, for the block tree on the screen and for peers a little behind. */
+/**
+ * Number of final blocks whose state and header stay in memory, for the block tree in the UI and
+ * for peers that are slightly behind.
+ */
 export const KEPT_FINAL_BLOCKS = 64
-/** Oldest evidence, blocks back: the state's own hashes reach as far, and older headers can no longer be placed. */
+/**
+ * Maximum age of evidence, in blocks: the state stores this many recent block hashes, so older
+ * headers cannot be matched to the chain.
+ */
 export const EVIDENCE_WINDOW = 256
-/** Reasons that go with an opinion (R8): what a screen has room for, and 12 bytes. */
+/** Maximum reasons attached to an opinion (R8): they fit on a screen and take 12 bytes. */
 export const MAX_OPINION_REASONS = 4
-/** Opinions on heights that are final count for so many blocks more: a block may be final before everybody has said what they think of it. */
+/**
+ * Number of heights for which opinions on a final block are still counted: a block can become final
+ * before all validators have sent their opinions.
+ */
 export const LATE_OPINION_HEIGHTS = 8
-/** Epochs of validator sets that are remembered: certificates of recent heights can be checked, older ones come with the range that holds them. */
+/**
+ * Number of past epochs whose validator sets are retained: they verify the certificates of recent
+ * heights. Older certificates arrive with the range of blocks that contains them.
+ */
 export const KEPT_EPOCHS = 16
-/** Own transactions handed to one peer in one request: 16 of the largest stay below the cap of the message. */
+/**
+ * Maximum transactions submitted to a peer in one request: 16 of the largest stay below the message
+ * size limit.
+ */
 export const MAX_SUBMIT_TRANSACTIONS = 16
-/** Peers whose heights are remembered: twice as many as can vote. */
+/** Maximum peers whose heights are tracked: this is twice the largest validator set. */
 export const MAX_KNOWN_PEERS = 256
-/** Requests under way at once, all kinds together: enough to fill a round trip, few enough to forget. */
+/**
+ * Maximum requests in flight, of all kinds together: this is enough to fill a round trip and few
+ * enough to abandon cheaply.
+ */
 export const MAX_REQUESTS = 16
-/** Chunks of a state asked for in one request: a quarter of a megabyte of agents, which a slow link carries in a second. */
+/**
+ * Maximum state chunks in one request: this is about 250 kB of agent records, which a slow link
+ * transfers in a second.
+ */
 export const MAX_CHUNK_REQUEST = 32
-/** A poll (state/poll.ts): its question and answers, in bytes of 140 and 40 characters, how many there are to choose from, and how many agents are heard. Together below MAX_CUSTOM_BYTES. */
+/**
+ * Limits of a poll: the size of its question (140 characters) and of each option (40 characters),
+ * the number of options, and the number of answers. The whole poll stays below `MAX_CUSTOM_BYTES`.
+ */
 export const MAX_POLL_QUESTION_BYTES = 4 * 140
 export const MAX_POLL_OPTION_BYTES = 4 * 40
 export const MAX_POLL_OPTIONS = 6
 export const MAX_POLL_ANSWERS = 480
-/** Nodes in a witness of one block (state/witness.ts): 4 MB, a block of 500 transfers in a room of a thousand. */
+/**
+ * Maximum tree nodes in the witness of one block: this is 4 MB, enough for 500 transfers in a room
+ * of a thousand agents.
+ */
 export const MAX_WITNESS_LEAVES = 1 << 17
-/** A block with its witness in one message, bytes: what a slow link carries in some seconds. A block whose witness is longer is proved in no message. */
+/**
+ * Maximum size of a reply that holds a block and its witness, in bytes: a slow link transfers it in
+ * a few seconds. A larger witness cannot be sent at all.
+ */
 export const MAX_WITNESS_REPLY = 2 * 1024 * 1024
-/** Places that a witness names: every agent that 512 transactions can touch. */
+/**
+ * Maximum record indices that a witness lists: this covers every agent that 512 transactions can
+ * touch.
+ */
 export const MAX_WITNESS_PLACES = 1 << 14
-/** Layers of a meme: more than a phone's list can be read. */
+/** Maximum layers in a meme: a longer list of layers would be unreadable on a phone. */
 export const MAX_LAYERS = 24
-/** One layer: a stroke of 512 points is a minute of scribbling, and leaves room for others. */
+/**
+ * Maximum size of one meme layer: a stroke of 512 points is a minute of drawing and leaves space
+ * for other layers.
+ */
 export const MAX_LAYER_BYTES = 1024

@@ -1,4 +1,7 @@
-/** A pure function of a value that is never written to, computed once for each such object, and kept as long as that is. Nobody may write to the result either. */
+/**
+ * Memoises a pure function by the identity of its argument. A result stays cached for as long as
+ * the argument is alive. Neither the argument nor the result may be modified.
+ */
 export function memo<K extends object, V extends NonNullable<unknown> | null>(compute: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>()
   return key => {

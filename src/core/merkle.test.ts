@@ -8,7 +8,7 @@ import { merklePath, merkleRoot, merkleTree, rootFromPath, rootOf } from './merk
 const valuesOf = (count: number, salt = 0) => Array.from({ length: count }, (_, i) => utf8(`value ${salt} ${i}`))
 const treeOf = (values: Uint8Array[]) => merkleTree(values.length, index => values[index]!)
 
-/** Node's own hash and recursion instead of levels: a second opinion. */
+/** An independent reference implementation that uses Node's SHA-256 and recursion. */
 function sha(tag: string, ...parts: Uint8Array[]): Buffer {
   const hash = createHash('sha256').update(Buffer.of(tag.length)).update(tag)
   for (const part of parts) hash.update(part)
@@ -20,8 +20,8 @@ function naive(values: Uint8Array[]): Buffer {
   return sha('merkle-node', naive(values.slice(0, half)), naive(values.slice(half)))
 }
 
-describe('S079: Merkle trees', () => {
-  it('golden roots, computed by another program as well', () => {
+describe('Merkle trees', () => {
+  it('matches golden roots that an independent program computed', () => {
     expect([1, 2, 8].map(count => toHex(rootOf(treeOf(valuesOf(count)))))).toEqual([
       'f66f522505d2f58f48c5614eac0db48f0e7c639af060ff615e1808f12b04a9e0',
       '2959e446f7a9a12a6002b6133fcebc7d994ea11008b3c19badd7cc631d557a25',
@@ -29,13 +29,13 @@ describe('S079: Merkle trees', () => {
     ])
   })
 
-  it.each([1, 2, 4, 8, 64, 512])('%i values: root, streamed root and a naive recursion agree', count => {
+  it.each([1, 2, 4, 8, 64, 512])('computes the same root for %i values by tree, by streaming and by naive recursion', count => {
     const values = valuesOf(count)
     expect(toHex(rootOf(treeOf(values)))).toBe(naive(values).toString('hex'))
     expect(merkleRoot(count, index => values[index]!)).toEqual(rootOf(treeOf(values)))
   })
 
-  it('every value has a path to the root, and no other value, place or root fits it', () => {
+  it('verifies a path only for its own value and index', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 8 }), fc.nat(), fc.nat(), (height, a, b) => {
         const values = valuesOf(2 ** height)
@@ -52,7 +52,7 @@ describe('S079: Merkle trees', () => {
     )
   })
 
-  it('any changed bit of a path leads elsewhere', () => {
+  it('computes a different root when a bit of the path is flipped', () => {
     const tree = treeOf(valuesOf(16))
     const path = merklePath(tree, 5)
     for (let level = 0; level < path.length; level++) {
@@ -64,7 +64,7 @@ describe('S079: Merkle trees', () => {
     }
   })
 
-  it('leaf and node are told apart: an inner node cannot be shown as a value of a shorter tree', () => {
+  it('does not accept an inner node as a value of a shorter tree', () => {
     const values = valuesOf(4)
     const tree = treeOf(values)
     const [sibling, uncle] = merklePath(tree, 0) as [Uint8Array, Uint8Array]
@@ -74,13 +74,13 @@ describe('S079: Merkle trees', () => {
     expect(toHex(taggedHash('merkle-node', inner)), 'the hashes that such a forger would need do exist').toBe(toHex(tree.nodes.slice(2 * 32, 3 * 32)))
   })
 
-  it('a number of values that is no power of two, and a place that is not there, are bugs', () => {
+  it('throws if the count is not a power of two or the index is out of range', () => {
     for (const count of [0, 3, 6, -2, 1.5]) expect(() => merkleTree(count, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merkleRoot(3, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merklePath(treeOf(valuesOf(4)), 4)).toThrow('no such value')
   })
 
-  it('what is handed out is a copy: writing into it leaves the tree alone', () => {
+  it('returns copies of roots and paths, so modifying them does not change the tree', () => {
     const tree = treeOf(valuesOf(4))
     const before = toHex(rootOf(tree))
     rootOf(tree).fill(0)

@@ -1,28 +1,35 @@
 /**
- * Binary Merkle trees over a power of two of values. Leaves and inner nodes are hashed under different tags, so that no inner node can be shown as a value
- * (the second-preimage attack on undistinguished trees; RFC 9162, section 2.1, separates them for the same reason).
+ * Binary Merkle trees whose number of values is a power of two. Leaves and inner nodes are hashed
+ * with different tags, so an inner node cannot be presented as a value. This prevents a
+ * second-preimage attack, as in RFC 9162, section 2.1.
  */
 import { concat, utf8 } from './bytes'
 import { HASH_BYTES, sha256, taggedHash } from './crypto/hash'
 import { assert } from './result'
 
-/** All nodes, root first: node i stands at byte 32·i and has the children 2i and 2i + 1; node 1 is the root, value v is node count + v. */
+/**
+ * A tree stored as one flat array. Node i starts at byte 32·i and has the children 2i and 2i + 1.
+ * Node 1 is the root, and the leaf of value v is node `count + v`.
+ */
 export interface MerkleTree {
   readonly nodes: Uint8Array
-  /** How many values there are, a power of two. */
+  /** The number of values, a power of two. */
   readonly count: number
 }
 
 const TAG_NODE = 'merkle-node'
 
-/** Values of one Merkle tree in memory: beyond this its nodes would not fit into one array of 1 GiB. */
+/** Maximum values in one in-memory tree: its nodes then fill an array of 1 GiB. */
 const MAX_VALUES = 1 << 24
 
 function leafHash(value: Uint8Array): Uint8Array {
   return taggedHash('merkle-leaf', value)
 }
 
-/** `taggedHash` for two children. One message serves all calls: a tree hashes thousands of pairs. */
+/**
+ * The `taggedHash` input for two child nodes. All calls reuse this buffer, because a tree hashes
+ * thousands of pairs.
+ */
 const pairMessage = concat(Uint8Array.of(TAG_NODE.length), utf8(TAG_NODE), new Uint8Array(2 * HASH_BYTES))
 const LEFT_AT = 1 + TAG_NODE.length
 
@@ -40,7 +47,11 @@ function nodeAt(nodes: Uint8Array, number: number): Uint8Array {
   return nodes.subarray(number * HASH_BYTES, (number + 1) * HASH_BYTES)
 }
 
-/** @param count a power of two. @param valueAt the value with this number, 0 … count − 1; any bytes */
+/**
+ * Builds the whole tree in memory.
+ * @param count the number of values, a power of two
+ * @param valueAt returns the value at an index from 0 to count − 1; it may have any length
+ */
 export function merkleTree(count: number, valueAt: (index: number) => Uint8Array): MerkleTree {
   assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of values')
   const nodes = new Uint8Array(2 * count * HASH_BYTES)
@@ -48,13 +59,16 @@ export function merkleTree(count: number, valueAt: (index: number) => Uint8Array
   return joined(nodes, count)
 }
 
-/** Fills in what stands above the lowest row. */
+/** Computes all nodes above the bottom row, which the caller has filled. */
 function joined(nodes: Uint8Array, count: number): MerkleTree {
   for (let number = count - 1; number >= 1; number--) nodes.set(pairHash(nodeAt(nodes, 2 * number), nodeAt(nodes, 2 * number + 1)), number * HASH_BYTES)
   return { nodes, count }
 }
 
-/** The upper part of a tree, over the roots of its parts. @param roots one after another, a power of two of them */
+/**
+ * Builds the upper part of a tree from the roots of its subtrees.
+ * @param roots the concatenated roots; their number must be a power of two
+ */
 export function nodesAbove(roots: Uint8Array): MerkleTree {
   const count = roots.length / HASH_BYTES
   assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of parts')
@@ -67,7 +81,7 @@ export function rootOf(tree: MerkleTree): Uint8Array {
   return nodeAt(tree.nodes, 1).slice()
 }
 
-/** The root alone, with memory for one node per level. */
+/** Computes only the root, holding one node per level in memory. */
 export function merkleRoot(count: number, valueAt: (index: number) => Uint8Array): Uint8Array {
   assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of values')
   const waiting: Uint8Array[] = []
@@ -79,7 +93,9 @@ export function merkleRoot(count: number, valueAt: (index: number) => Uint8Array
   return waiting[0]!
 }
 
-/** What a verifier needs besides the value: the sibling at each level, from the value up. */
+/**
+ * Returns the inclusion proof of a value, which is its sibling at each level from the leaf upwards.
+ */
 export function merklePath(tree: MerkleTree, index: number): Uint8Array[] {
   assert(index >= 0 && index < tree.count, 'no such value')
   const siblings: Uint8Array[] = []
@@ -88,8 +104,9 @@ export function merklePath(tree: MerkleTree, index: number): Uint8Array[] {
 }
 
 /**
- * The root that a value and its path lead to. It proves the value's place only where the verifier fixes the height of the tree: compare the number of
- * siblings with it first.
+ * Computes the root from a value and its path. A matching root proves the value's position only if
+ * the tree height is fixed, so the caller must first check the number of siblings against the
+ * expected height.
  */
 export function rootFromPath(value: Uint8Array, index: number, siblings: readonly Uint8Array[]): Uint8Array {
   let place = index

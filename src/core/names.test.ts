@@ -6,7 +6,9 @@ import { MAX_NAME_BYTES } from './limits'
 import { checkName, nameFromBytes, nameToBytes } from './names'
 import { TYPED_TEXT } from './testing/typedText'
 
-/** Refused with a code, or a name that survives its bytes. */
+/**
+ * Asserts that the text is either rejected as `bad-name` or accepted as a name that round-trips.
+ */
 function judge(text: string): void {
   const checked = checkName(text)
   if (!checked.ok) {
@@ -19,9 +21,9 @@ function judge(text: string): void {
   expect(checkName(checked.value), 'checking twice changes nothing').toEqual(checked)
 }
 
-describe('names', () => {
+describe('name validation and encoding', () => {
   it.each(['', ' ', '\t\n', '\u200b', 'a\u202eb', 'a\u0000b', 'a\nb', 'a\ufeffb', '\ud800', 'a\u2028b', '\ue000', 'x'.repeat(33), 'ä'.repeat(17), '👩‍👩‍👧'])(
-    '%j is refused',
+    'rejects %j',
     text => {
       expect(checkName(text)).toMatchObject({ ok: false, code: 'bad-name' })
     }
@@ -34,15 +36,15 @@ describe('names', () => {
     ['ä'.repeat(16), 'ä'.repeat(16)],
     ['<b>&', '<b>&'],
     ['名前', '名前']
-  ])('%j becomes %j', (text, name) => {
+  ])('normalises %j to %j', (text, name) => {
     expect(checkName(text)).toEqual({ ok: true, value: name })
   })
 
-  it('any text is refused or survives', () => {
+  it('either rejects a text or round-trips it through bytes', () => {
     fc.assert(fc.property(fc.oneof(fc.string({ unit: 'grapheme', maxLength: 20 }), fc.string({ unit: 'binary', maxLength: 20 })), judge), { numRuns: 1000 })
   })
 
-  it('any 32 bytes are a name in its only spelling, or none', () => {
+  it('decodes 32 bytes to a name only if they are its canonical encoding', () => {
     fc.assert(
       fc.property(
         fc.oneof(
@@ -58,14 +60,14 @@ describe('names', () => {
     )
   })
 
-  it('bytes after the end, blanks at the ends and broken UTF-8 are no name', () => {
+  it('rejects bytes after the padding starts, surrounding spaces and invalid UTF-8', () => {
     const padded = (bytes: number[]) => Uint8Array.of(...bytes, ...new Uint8Array(32 - bytes.length))
     expect(nameFromBytes(padded([65]))).toBe('A')
     for (const wrong of [[65, 0, 65], [32, 65], [65, 32], [0xff], [0xc3], [0xc0, 0x80], [0x65, 0xcc, 0x81], []])
       expect(nameFromBytes(padded(wrong)), String(wrong)).toBeNull()
   })
 
-  it.each(Object.entries(TYPED_TEXT))('of what people type, %s', (_, { verdict, make }) => {
+  it.each(Object.entries(TYPED_TEXT))('accepts only valid names among typed text: %s', (_, { verdict, make }) => {
     fc.assert(
       fc.property(fc.gen(), g => {
         const text = make(below => g(fc.nat, { max: below - 1 }))
@@ -76,7 +78,7 @@ describe('names', () => {
     )
   })
 
-  it('names that nobody chose are names, too', () => {
+  it('generates valid default names and distinct test names', () => {
     for (let i = 0; i < 256; i++) {
       expect(checkName(defaultName(new Uint8Array(32).fill(i)))).toMatchObject({ ok: true })
       expect(checkName(nameAt(i))).toMatchObject({ ok: true })

@@ -1,6 +1,7 @@
 /**
- * Names of agents and networks: 1…32 bytes of UTF-8 in a fixed leaf, padded with zeros. Control characters, direction overrides and invisible
- * characters are refused, because a name is shown beside other people's names.
+ * Validates and encodes the names of agents and networks. A name is 1 to 32 bytes of UTF-8, padded
+ * with zeros to fill one SSZ leaf. Control characters, direction overrides and invisible characters
+ * are rejected, because names are displayed next to those of other users.
  */
 import { fromUtf8, utf8 } from './bytes'
 import { MAX_NAME_BYTES } from './limits'
@@ -9,7 +10,7 @@ import type { Result } from './result'
 
 const FORBIDDEN = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]/u
 
-/** @returns the trimmed name, or `bad-name` with the cause */
+/** @returns the normalised and trimmed name, or the failure `bad-name` with the reason */
 export function checkName(name: string): Result<string> {
   const trimmed = name.normalize('NFC').trim()
   if (trimmed.length === 0) return fail('bad-name', 'a name needs at least one visible character')
@@ -19,14 +20,14 @@ export function checkName(name: string): Result<string> {
   return ok(trimmed)
 }
 
-/** For names that have passed `checkName`. */
+/** Encodes and pads a name, which must have passed `checkName`. */
 export function nameToBytes(name: string): Uint8Array {
   const bytes = new Uint8Array(MAX_NAME_BYTES)
   bytes.set(utf8(name))
   return bytes
 }
 
-/** @returns the name in these 32 bytes, or null when they are no valid padded name */
+/** @returns the name encoded in these 32 bytes, or null if they are not a valid padded name */
 export function nameFromBytes(bytes: Uint8Array): string | null {
   const end = bytes.indexOf(0)
   const text = fromUtf8(end === -1 ? bytes : bytes.subarray(0, end))

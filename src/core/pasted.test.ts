@@ -3,7 +3,7 @@ import { pastedBlock, pastedHex, pastedJson } from './pasted'
 
 const HASH = '574236e6'.repeat(8)
 
-describe('hex digits', () => {
+describe('cleanPastedHex', () => {
   it.each([
     ` ${HASH}\n`,
     `0x${HASH}`,
@@ -15,11 +15,11 @@ describe('hex digits', () => {
     `> ${HASH.slice(0, 40)}\n> ${HASH.slice(40)}`,
     `${HASH.slice(0, 32)} ${HASH.slice(32)}`,
     `\u200b${HASH}\ufeff`
-  ])('%j', text => expect(pastedHex(text)).toBe(HASH))
-  it('what is none stays visible', () => expect(pastedHex('5742 zz')).toBe('5742zz'))
+  ])('extracts the hash from %j', text => expect(pastedHex(text)).toBe(HASH))
+  it('keeps characters that are not hex digits', () => expect(pastedHex('5742 zz')).toBe('5742zz'))
 })
 
-describe('a JSON object', () => {
+describe('extractPastedJson', () => {
   const OBJECT = { name: 'Zoë “Z” Müller', secretKey: HASH, promised: { height: 3 } }
   const TEXT = JSON.stringify(OBJECT, null, 2)
   it.each([
@@ -30,11 +30,11 @@ describe('a JSON object', () => {
     ['in quotes of a text program', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
     ['with a line broken in the middle of the key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
     ['with a point behind it', `${TEXT}.`]
-  ])('%s', (_, text) => expect(JSON.parse(pastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
-  it('a text without one comes back as it was', () => expect(pastedJson('> hello {')).toBe('> hello {'))
+  ])('extracts an object %s', (_, text) => expect(JSON.parse(pastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
+  it('returns the input unchanged if it contains no object', () => expect(pastedJson('> hello {')).toBe('> hello {'))
 })
 
-describe('a block', () => {
+describe('parsePastedBlock', () => {
   it.each([
     ['12', 12],
     ['#12', 12],
@@ -50,5 +50,5 @@ describe('a block', () => {
     ['Moth', null],
     ['', null],
     ['abc', null]
-  ])('%j', (text, name) => expect(pastedBlock(text)).toBe(name))
+  ])('parses %j as a height, a hash or null', (text, name) => expect(pastedBlock(text)).toBe(name))
 })

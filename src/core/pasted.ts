@@ -1,10 +1,19 @@
-/** What people paste carries marks of where it was: spaces and line breaks of a mail, its quote signs, the fence of a chat, quotation marks, the point of a sentence. */
+/**
+ * Cleans up text that users paste. Such text often carries residue from its source, such as line
+ * breaks and quote markers from email, code fences from chat, quotation marks or a final full stop.
+ */
 
-/** Around and between digits: white space, signs that are not seen, quotes, brackets, emphasis. */
+/**
+ * Characters to remove around and between digits: whitespace, invisible characters, quotation
+ * marks, brackets and emphasis markers.
+ */
 const AROUND = /[\s\u200b-\u200f\u2060\ufeff"'`´“”„‘’<>()[\]*_]/g
 const SENTENCE_END = /[.,;:!?…]+$/
 
-/** @returns a key, a hash or an id as bare hex digits; whatever else is in the text stays */
+/**
+ * Reduces a pasted key, hash or id to bare lower-case hex digits. Other characters stay in the
+ * result, so the caller must still validate it.
+ */
 export const pastedHex = (text: string): string => text.replace(AROUND, '').replace(SENTENCE_END, '').replace(/^0x/i, '').toLowerCase()
 
 const parses = (text: string): boolean => {
@@ -16,24 +25,30 @@ const parses = (text: string): boolean => {
   }
 }
 
-/** @returns the JSON object in a text, out of a fence, a quoted mail and the words around it; where there is none, the text as it came */
+/**
+ * Extracts a JSON object from a code fence, a quoted email or surrounding prose.
+ * @returns the object's JSON text, or the unchanged input if it contains no valid object
+ */
 export function pastedJson(text: string): string {
   if (parses(text)) return text
   const bare = text.replace(/^[>\s\u200b\ufeff]*>/gm, '')
   const object = bare.slice(bare.indexOf('{'), bare.lastIndexOf('}') + 1)
-  // A mail breaks long lines, also within a text; a text program makes its quotes curly.
+  // Email clients wrap long lines, even inside strings, and word processors make quotes curly.
   const joined = object.replace(/\r?\n\s*/g, '')
   return [object, joined, joined.replace(/[“”„]/g, '"')].find(parses) ?? text
 }
 
-/** @returns a height, the digits of a hash or of its start, or null: `#12`, `Block 12`, `0x…`, `574236e6…`, a link to a block */
+/**
+ * Parses a block reference such as `#12`, `Block 12`, `0x…`, `574236e6…` or a link to a block.
+ * @returns a height, the hex digits of a hash or hash prefix, or null
+ */
 export function pastedBlock(text: string): number | string | null {
   const name = text
     .trim()
     .replace(/^.*\/block\//, '')
     .replace(/^block\b/i, '')
   const digits = pastedHex(name).replace(/^#/, '')
-  // A hash that was cut short may begin with digits only.
+  // A truncated hash may consist of decimal digits only, so a trailing ellipsis rules out a height.
   if (/^\d{1,10}$/.test(digits) && !/(?:…|\.\.\.)\W*$/.test(name)) return Number(digits)
   return /^[0-9a-f]{4,64}$/.test(digits) ? digits : null
 }

@@ -1,4 +1,7 @@
-/** Expected failures are values: a stable code, and the data that a sentence for people is made of. Exceptions are for bugs only. */
+/**
+ * An expected failure, returned as a value. It has a stable code and the detail from which a
+ * user-facing message is built. Exceptions are reserved for bugs.
+ */
 export interface Failure {
   readonly ok: false
   readonly code: string
@@ -15,7 +18,10 @@ export function fail(code: string, detail = ''): Failure {
   return { ok: false, code, detail }
 }
 
-/** For what can only be false through a bug. Stays on in production. */
+/**
+ * Throws if a condition that only a bug can violate is false. Assertions stay enabled in
+ * production.
+ */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new Error(`assertion failed: ${message}`)
 }

@@ -1,6 +1,9 @@
 /**
- * Every consensus datum: the schema value is the type. Field order is part of the protocol; a change needs a new protocol major.
- * Integers only. Heights, nonces, ranks are numbers below 2^32; times are milliseconds since 1970 below 2^53; amounts are u64 as bigint.
+ * SSZ schemas of all consensus data. Each schema also defines the TypeScript type of the same name.
+ * Field order is part of the protocol, so changing it requires a new major protocol version.
+ *
+ * All numbers are integers. Heights, nonces and ranks are numbers below 2^32, times are
+ * milliseconds since 1970 below 2^53, and amounts are u64 values held as bigint.
  */
 import {
   HEIGHT_WINDOW,
@@ -75,7 +78,7 @@ const Bytes80 = new ByteVectorType(80)
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)
 const U32 = new UintNumberType(4)
-/** u64 below 2^53: what a JavaScript number would round is refused, not rounded. */
+/** A u64 held as a JavaScript number. Values of 2^53 or more are rejected instead of rounded. */
 class SafeUint64Type extends UintNumberType {
   constructor() {
     super(8)
@@ -88,75 +91,89 @@ class SafeUint64Type extends UintNumberType {
   }
 }
 
-/** What may exceed 32 bits. */
+/** A count that may exceed 32 bits. */
 const Count = new SafeUint64Type()
 /** Milliseconds since 1970. */
 const TimeMs = new SafeUint64Type()
 const Amount = new UintBigintType(8)
 
-// ---------------------------------------------------------------------------------------------------------------- genesis
+// ----------------------------------------------------------------------------------------- genesis
 
 /**
- * Who may make blocks, and at what pace. `family` and `mode` are numbers of src/core/families; `parameters` are the family's own,
- * encoded by its own schema. It is part of the state: an authority or a quorum changes it by transaction, from an epoch boundary on.
+ * Determines who may propose blocks and how often. `family` and `mode` are numeric ids from the
+ * family registry, and `parameters` is encoded with the family's own schema. The configuration is
+ * part of the state. The authority or a quorum can change it with a transaction that takes effect
+ * at an epoch boundary.
  */
 export const ChainConfig = new ContainerType({
   family: U8,
   mode: U8,
   blockIntervalMs: U32,
-  /** 2Δ: how long one rank waits for the one before it (R2). */
+  /**
+   * The time that each rank waits for the previous one (R2). It is 2Δ, twice the assumed message
+   * delay.
+   */
   slotMs: U32,
   parameters: new ByteListType(MAX_PARAMETER_BYTES)
 })
 export type ChainConfig = ValueOf<typeof ChainConfig>
 
-/** `deposit` counts as old enough from the first block on. */
+/** A founder. Its `deposit` is mature from the first block. */
 const GenesisAgent = new ContainerType({ publicKey: Bytes32, name: Bytes32, balance: Amount, deposit: Amount })
 
 /**
- * Space that an agent has committed to: leaf i is a function of (owner, seed, i), so nobody else can use it, and `root` is the Merkle root of
- * the leaves. It counts from `registeredAt` + the maturity of the family on.
+ * Storage space that an agent has committed to. Leaf i is a function of (owner, seed, i), so no
+ * other agent can use the plot. `root` is the Merkle root of the leaves. The plot counts from
+ * height `registeredAt` plus the family's maturity period.
  */
 export const Plot = new RecordType({ owner: Bytes32, seed: Bytes32, leaves: U32, leafFunction: U8, root: Bytes32, registeredAt: U32 })
 export type Plot = ValueOf<typeof Plot>
 
 /**
- * The first block's stand-in: its hash is the network id. `membership`: genesis.ts. `authority` is all zero when nobody may re-anchor the network.
+ * The parameters of a network, which take the place of block 0. Their hash is the network id.
+ * `membership` is one of `MEMBERSHIPS`. `authority` is all zeros if no key may sign recovery
+ * checkpoints.
  */
 export const Genesis = new ContainerType({
-  /** Of the rules that block 1 is made under (state/version.ts). */
+  /** The version of the rules that applies to block 1. */
   schemaVersion: U16,
   name: Bytes32,
-  /** Milliseconds since 1970; the time grid of all blocks starts here. */
+  /** Milliseconds since 1970. The grid of block timestamps starts at this time. */
   time: TimeMs,
   salt: Bytes32,
   config: ChainConfig,
   epochLength: U32,
   /** Epochs between the block that decides a validator set and its first height (R9). */
   lookahead: U8,
-  /** Blocks without a heartbeat after which an agent counts as gone. */
+  /** The number of blocks without a heartbeat after which an agent is considered absent. */
   heartbeatTtl: U32,
-  /** Below this many members only the longest-registered one validates: sets of two and three are stopped by any one closed tab. */
+  /**
+   * With fewer members than this, only the longest-registered one validates, because a single
+   * closed tab would halt a set of two or three.
+   */
   minCommittee: U16,
-  /** R12: heights without a final block after which a branch decides by itself who votes on it; 0: never. */
+  /**
+   * The number of heights without a final block after which a branch may use its own validator sets
+   * (R12). Zero disables the leak.
+   */
   leakAfter: U32,
   membership: U8,
   authority: Bytes32,
   treasury: Amount,
   registrationGrant: Amount,
   blockReward: Amount,
-  /** What an agent pays for a turn that it let pass, where the family names such turns. */
+  /** The penalty that an agent pays for missing its turn, in families that track missed turns. */
   missedSlotPenalty: Amount,
-  /** How conflicts among agents are resolved: a number of STRATEGIES in state/conflicts.ts. */
+  /** How conflicts between agents are resolved, as one of the `STRATEGY_*` values. */
   conflictStrategy: U8,
   agents: new ListCompositeType(GenesisAgent, MAX_GENESIS_AGENTS),
   plots: new ListCompositeType(Plot, MAX_GENESIS_AGENTS)
 })
 export type Genesis = ValueOf<typeof Genesis>
 
-// ----------------------------------------------------------------------------------------------------------- transactions
+// ------------------------------------------------------------------------------------ transactions
 
-/** What the sender signs; `payload` is decoded by the schema of its `kind` (state/transactions.ts). */
+/** The fields that the sender signs. `kind` selects the schema that decodes `payload`. */
 export const UnsignedTransaction = new ContainerType({ kind: U8, sender: Bytes32, nonce: U32, fee: Amount, payload: new ByteListType(MAX_PAYLOAD_BYTES) })
 export type UnsignedTransaction = ValueOf<typeof UnsignedTransaction>
 
@@ -165,11 +182,15 @@ export type Transaction = ValueOf<typeof Transaction>
 
 export const TransactionList = new ListCompositeType(Transaction, MAX_BLOCK_TRANSACTIONS)
 
-// ----------------------------------------------------------------------------------------------------------------- blocks
+// ------------------------------------------------------------------------------------------ blocks
 
 /**
- * `stateRoot` is the root after this block. `vrf` proves the proposer's random number for this height (RFC 9381), and `seed` is the seed chain's value with it. `claim` is
- * the family's evidence that the proposer holds `rank`. The hash of these bytes is the block's id; signatures stay outside it.
+ * A block header. Its hash is the block id and does not cover any signature.
+ *
+ * - `stateRoot` is the state root after this block.
+ * - `vrf` is the proposer's VRF proof for this height (RFC 9381).
+ * - `seed` is the beacon value after mixing in the VRF output.
+ * - `claim` is the family-specific evidence that the proposer holds `rank`.
  */
 export const Header = new ContainerType({
   height: U32,
@@ -188,32 +209,51 @@ export type Header = ValueOf<typeof Header>
 export const Block = new ContainerType({ header: Header, signature: Bytes64, transactions: TransactionList })
 export type Block = ValueOf<typeof Block>
 
-// -------------------------------------------------------------------------------------------------------------- consensus
+// --------------------------------------------------------------------------------------- consensus
 
 /** Kinds of votes and certificates (R3, R5). */
 export const VOTE_NOTARISE = 1
 export const VOTE_FINALISE = 2
 
-/** R3 and R5. Signed over tag, network, kind, height, hash. */
+/**
+ * A notarisation (R3) or finalisation (R5) vote. The signature covers the domain tag, network id,
+ * kind, height and hash.
+ */
 export const Vote = new ContainerType({ kind: U8, height: U32, hash: Bytes32, voter: Bytes32, signature: Bytes64 })
 export type Vote = ValueOf<typeof Vote>
 
-/** R13. The author rests from `height` on, until an anchor of height `until` or more. */
+/**
+ * The signer abstains from `height` until it accepts a recovery checkpoint at or above `until`
+ * (R13).
+ */
 export const REST_BEGINS = 1
-/** The author of such a rest is back, and asks the authority whether it may speak again. */
+/** A validator that abstained has returned and asks the authority for permission to vote again. */
 export const REST_RETURNS = 2
-/** The authority's answer to `about`: nothing depends on that rest, for whoever has the final block of height `until`. */
+/**
+ * The authority releases the validator `about` from its abstention. The release applies once that
+ * validator has the final block at height `until`.
+ */
 export const REST_OVER = 3
-/** The authority asks everybody who votes to rest from now on, until there is an anchor of height `until` or more. */
+/**
+ * The authority asks all validators to abstain until there is a recovery checkpoint at or above
+ * `until`.
+ */
 export const REST_CALL = 4
 
-/** `number` tells repetitions apart, which gossip would drop; an answer has that of its question. Signed over tag, network and all fields before the signature. */
+/**
+ * A message of the abstention protocol (R13); `what` is one of the `ABSTENTION_*` values. `number`
+ * makes repeated messages distinct so that gossip does not drop them, and a reply carries the
+ * number of its request. The signature covers the domain tag, the network id and all other fields.
+ */
 export const Rest = new ContainerType({ what: U8, height: U32, until: U32, number: U32, about: Bytes32, signer: Bytes32, signature: Bytes64 })
 export type Rest = ValueOf<typeof Rest>
 
 const VoteSignature = new ContainerType({ voter: Bytes32, signature: Bytes64 })
 
-/** R4: a quorum of votes of one kind for one hash. Signatures ascend by voter, each voter once. */
+/**
+ * A quorum of votes of one kind for one block hash (R4). Signatures are sorted by voter, and each
+ * voter appears once.
+ */
 export const Certificate = new ContainerType({ kind: U8, height: U32, hash: Bytes32, signatures: new ListCompositeType(VoteSignature, MAX_VALIDATORS) })
 export type Certificate = ValueOf<typeof Certificate>
 
@@ -222,8 +262,9 @@ export type ValidatorEntry = ValueOf<typeof ValidatorEntry>
 export const ValidatorList = new ListCompositeType(ValidatorEntry, MAX_VALIDATORS)
 
 /**
- * A proposal on its way: header, proposer's signature, the certificate of its parent (none on a tentative chain, none for the child of
- * genesis), and the body when it is short. A certificate and a body are lists of at most one.
+ * Announces a proposal with its header, the proposer's signature, the parent's certificate and, if
+ * it is short, the body. The certificate is absent on a tentative chain and for block 1. Both
+ * optional fields are lists of at most one element.
  */
 export const Announce = new ContainerType({
   header: Header,
@@ -233,22 +274,31 @@ export const Announce = new ContainerType({
 })
 export type Announce = ValueOf<typeof Announce>
 
-/** "I am here, at this height": says who is awake and who is behind. Informational; never decides anything. */
+/**
+ * Reports that a node is online and at which height, so that peers can see who is present and who
+ * is behind. It is informational and never affects consensus.
+ */
 export const Presence = new ContainerType({ sender: Bytes32, time: TimeMs, height: U32, finalHeight: U32, finalHash: Bytes32, signature: Bytes64 })
 export type Presence = ValueOf<typeof Presence>
 
-/** What an opinion says of a block (R8). */
+/** The verdict of an opinion on a block (R8). */
 export const VERDICT_APPROVE = 1
 export const VERDICT_REJECT = 2
-/** Scores and points travel as themselves plus this: they are signed, and no field is. */
+/**
+ * Added to scores and points on the wire, because they can be negative and all fields are unsigned.
+ */
 export const POINTS_OFFSET = 1 << 15
 
-/** `code` as in core/taste/judge.ts; `points` plus POINTS_OFFSET. */
+/**
+ * One reason for a score. `code` is a reason code of the block evaluator, and `points` is offset by
+ * `POINTS_OFFSET`.
+ */
 const OpinionReason = new ContainerType({ code: U8, points: U16 })
 
 /**
- * R8: what a validator thinks of a valid block, and why. It is counted and shown, and decides nothing: it is no vote, and the delay of its author's own vote is its author's
- * business. `score` (plus POINTS_OFFSET) from zero on is an approval.
+ * A validator's assessment of a valid block, with reasons (R8). Opinions are counted and displayed,
+ * but they are not votes and decide nothing; each validator chooses its own vote delay. `score` is
+ * offset by `POINTS_OFFSET`, and a score of zero or more means approval.
  */
 export const Opinion = new ContainerType({
   height: U32,
@@ -261,11 +311,11 @@ export const Opinion = new ContainerType({
 })
 export type Opinion = ValueOf<typeof Opinion>
 
-// --------------------------------------------------------------------------------------------------------- request, reply
+// ---------------------------------------------------------------------------- requests and replies
 
-/** What a node says in its hello that it is. */
+/** The role that a full node declares in its hello. */
 export const ROLE_FULL = 1
-/** Keeps no blocks and has nothing to give: nobody asks it, and its heights say nothing. */
+/** A light node stores no blocks, so peers send it no requests and ignore its heights. */
 export const ROLE_LIGHT = 2
 
 export const Hello = new ContainerType({
@@ -282,43 +332,60 @@ export const BodiesRequest = new ContainerType({ hashes: new ListCompositeType(B
 export const BodiesReply = new ContainerType({ blocks: new ListCompositeType(Block, MAX_BODY_REQUEST) })
 export type BodiesReply = ValueOf<typeof BodiesReply>
 export const RangeRequest = new ContainerType({ from: U32, count: U16 })
-/** Final blocks from `from` on, and the finalisation certificate of the last one. More than MAX_RANGE_BLOCKS only over a leak (R12): so many heights may lie between two certificates there. */
+/**
+ * Final blocks starting at `from`, with the finalisation certificate of the last one. A reply
+ * exceeds `MAX_RANGE_BLOCKS` only across a leak (R12), where two certificates can be further apart.
+ */
 export const RangeReply = new ContainerType({ blocks: new ListCompositeType(Block, HEIGHT_WINDOW), certificate: new ListCompositeType(Certificate, 1) })
 export type RangeReply = ValueOf<typeof RangeReply>
 export const RoundsRequest = new ContainerType({ from: U32 })
-/** What is known above `from` and not final: gossip is never the only path. */
+/**
+ * The proposals, votes and certificates above `from` that are not yet final. Nodes request them to
+ * recover anything that gossip failed to deliver.
+ */
 export const RoundsReply = new ContainerType({
   announces: new ListCompositeType(Announce, MAX_ROUND_ANNOUNCES),
   votes: new ListCompositeType(Vote, MAX_ROUND_VOTES),
   certificates: new ListCompositeType(Certificate, MAX_ROUND_CERTIFICATES)
 })
 export type RoundsReply = ValueOf<typeof RoundsReply>
-/** Own transactions that have not been included for a while, handed to a peer directly. */
+/**
+ * Sends a node's own transactions directly to a peer when they have waited too long for inclusion.
+ */
 export const SubmitRequest = new ContainerType({ transactions: new ListCompositeType(Transaction, MAX_SUBMIT_TRANSACTIONS) })
 export const SubmitReply = new ContainerType({ accepted: U16 })
 export const GenesisRequest = new ContainerType({ networkId: Bytes32 })
 export const GenesisReply = new ContainerType({ genesis: new ListCompositeType(Genesis, 1) })
 export type GenesisReply = ValueOf<typeof GenesisReply>
 
-// ------------------------------------------------------------------------------------------------------------------ state
+// ------------------------------------------------------------------------------------------- state
 
 /** Status of an agent in the registry. */
 export const AGENT_ACTIVE = 1
 export const AGENT_LEFT = 2
 export const AGENT_PENALISED = 3
-/** By the agent's own word: it is there and takes no part. */
+/** Statuses that an agent sets itself to show that it is present but not participating. */
 export const AGENT_INACTIVE = 4
 export const AGENT_MAINTENANCE = 5
-/** On the list of an invited network, and not heard from yet: its first heartbeat makes it active. */
+/** The agent was invited but has not appeared yet. Its first heartbeat makes it active. */
 export const AGENT_INVITED = 6
 
 /**
- * One agent. `id` is `agentIdOf(publicKey)`; `name` is UTF-8 padded with zeros. `personality` is a number of taste/personalities.ts, and `traitsHash` names the
- * rules that a custom one claims to follow. `reputation` is in milli-units. `alliances` are ids in ascending order, of offers that the agent has signed and of alliances that
- * it is in. `lastActivity` is the height of its last transaction or block. Then heights of registration, of the last heartbeat on chain (of leaving, once it has left), and of
- * the last change of the deposit. `missed` counts turns let pass since its last block. `producer` 1: wants to make blocks in families where one has to ask. `fame` is what its
- * memes add to its influence, as of height `fameAt`. `next` is 1 + the place of the agent with the next higher key, 0 after the last: what proves that a key is *not*
- * registered (state/orderedList.ts).
+ * The registry record of one agent.
+ *
+ * - `id` is `agentIdOf(publicKey)`, and `name` is UTF-8 padded with zeros.
+ * - `personality` is a personality id. `traitsHash` identifies the rules that a custom personality
+ *   claims to follow.
+ * - `reputation` is in thousandths.
+ * - `alliances` holds the sorted ids of the agent's alliances and of the offers it has signed.
+ * - `lastActivity` is the height of its last transaction or block.
+ * - `registeredAt`, `lastHeartbeat` and `depositedAt` are the heights of its registration, its last
+ *   heartbeat on chain (or its departure, once it has left) and its last deposit change.
+ * - `missed` counts the turns it has missed since its last block.
+ * - `producer` is 1 if it has asked to propose blocks, in families that require this.
+ * - `fame` is the influence that its memes add, as of height `fameAt`.
+ * - `next` is 1 + the index of the agent with the next higher key, or 0 for the last agent. This
+ *   link proves that a key is not registered.
  */
 export const AgentRecord = new RecordType({
   id: Bytes20,
@@ -345,7 +412,7 @@ export const AgentRecord = new RecordType({
 })
 export type AgentRecord = ValueOf<typeof AgentRecord>
 
-/** `first` is 1 + the place of the agent with the lowest key. */
+/** The agents subtree. `first` is 1 + the index of the agent with the lowest key. */
 const AgentState = new ContainerType({
   treasury: Amount,
   first: U32,
@@ -354,8 +421,9 @@ const AgentState = new ContainerType({
 })
 
 /**
- * One block of the chain. `stateRoot` is the root after it. Its certificate is kept beside it and not in it: several sets of signatures may certify one
- * block, and the state must not depend on which of them somebody has seen.
+ * The state's record of one block. `stateRoot` is the root after that block. The certificate is
+ * stored outside the state, because several sets of signatures can certify one block and the state
+ * must not depend on which of them a node has seen.
  */
 export const BlockRecord = new RecordType({
   height: U32,
@@ -369,8 +437,10 @@ export const BlockRecord = new RecordType({
 export type BlockRecord = ValueOf<typeof BlockRecord>
 
 /**
- * What is known of the newest block, `height`. It cannot hold its own hash or state root, hence no BlockRecord; `parent`, `producer` and `txRoot` wait here until the next block
- * makes one. `seed` is seed(height), `previousSeed` is seed(height − 1).
+ * The state's record of the newest block, at `height`. It is not a `BlockRecord`, because a state
+ * cannot contain that block's hash or its own root. `parent`, `producer` and `txRoot` are held here
+ * until the next block creates the full record. `seed` and `previousSeed` are the beacon values of
+ * `height` and `height − 1`.
  */
 const ChainRecord = new ContainerType({
   height: U32,
@@ -383,23 +453,34 @@ const ChainRecord = new ContainerType({
   transactions: Amount
 })
 
-/** R9: the set of the epoch of the next height, then those of the epochs after it, as far as they are decided. */
+/**
+ * The validator set for the epoch of the next height, followed by the sets already decided for
+ * later epochs (R9).
+ */
 export const ValidatorSetList = new ListCompositeType(ValidatorList, MAX_LOOKAHEAD_EPOCHS + 1)
 export const ValidatorSets = new ContainerType({ epoch: U32, sets: ValidatorSetList })
 export type ValidatorSets = ValueOf<typeof ValidatorSets>
 
-/** A configuration that will hold from the first height of `epoch` on. */
+/** A pending configuration that takes effect at the first height of `epoch`. */
 export const ScheduledConfigs = new ListCompositeType(new ContainerType({ epoch: U32, config: ChainConfig }), 1)
 
-/** `memory` is what the family in force has to remember from block to block, by its own schema. */
+/**
+ * `memory` is the state that the active family carries from block to block, encoded with its own
+ * schema.
+ */
 const ConfigRecord = new ContainerType({ active: ChainConfig, scheduled: ScheduledConfigs, memory: new ByteListType(MAX_MEMORY_BYTES) })
 
-/** Records of the newest blocks below the state's own height; that of height h stands at h mod RECENT_HASHES. */
+/**
+ * Records of the most recent blocks below the state's height. The record of height h is at index h
+ * mod `RECENT_HASHES`.
+ */
 export const RecentBlocks = new ListCompositeType(BlockRecord, RECENT_HASHES)
 
 /**
- * Whenever `recent` has been filled anew, its root goes into `history`: entry e covers heights e·RECENT_HASHES … (e + 1)·RECENT_HASHES − 1. Whoever still has
- * the headers of an era can rebuild its list and prove any old block under today's state root.
+ * The blocks subtree. Each time `recent` has been completely refilled, its root is appended to
+ * `history`, so entry e covers the heights from e·RECENT_HASHES to (e + 1)·RECENT_HASHES − 1. A
+ * node that still has the headers of an era can rebuild its list and prove any of its blocks
+ * against the current state root.
  */
 const BlockState = new ContainerType({
   schemaVersion: U16,
@@ -415,10 +496,14 @@ export const ALLIANCE_OFFERED = 1
 export const ALLIANCE_ACTIVE = 2
 export const ALLIANCE_EXPIRED = 3
 export const ALLIANCE_BROKEN = 4
-/** An offer that not everybody signed in time, or that a member has declined. */
+/** An offer that a member declined or that not all members signed in time. */
 export const ALLIANCE_LAPSED = 5
 
-/** Ratios in milli-units. `supportVote` 1: members count each other's blocks as an ally's when they judge them; it never adds weight. `exclusive` 1: no member is in another one like it. */
+/**
+ * The terms of an alliance; ratios are in permille. If `supportVote` is 1, members treat each other
+ * as allies when they score blocks, which never adds voting weight. If `exclusive` is 1, no member
+ * may be in another exclusive alliance.
+ */
 const AllianceTerms = new InnerRecordType({
   durationBlocks: U32,
   supportVote: U8,
@@ -429,7 +514,11 @@ const AllianceTerms = new InnerRecordType({
 })
 export type AllianceTerms = ValueOf<typeof AllianceTerms>
 
-/** What all members of an alliance sign: its hash is the alliance's id. `members` are public keys in ascending order. `nonce` is the proposer's: the same terms can be offered again. */
+/**
+ * The offer that all members of an alliance sign. Its hash is the alliance id. `members` holds
+ * public keys in ascending order. `nonce` is the proposer's nonce, which allows the same terms to
+ * be offered again.
+ */
 export const AllianceOffer = new InnerRecordType({
   proposer: Bytes32,
   nonce: U32,
@@ -441,8 +530,13 @@ export const AllianceOffer = new InnerRecordType({
 export type AllianceOffer = ValueOf<typeof AllianceOffer>
 
 /**
- * `signed` has bit i set once member i has signed. `until` is the height at whose start the offer lapses or the alliance expires. `brokenBy` is all zero until somebody
- * has broken it. `number` counts all offers ever made; the record stands at `number` mod MAX_ALLIANCES. `next` as in AgentRecord.
+ * The state's record of an alliance or an offer.
+ *
+ * - `signed` has bit i set once member i has signed.
+ * - `until` is the height at whose start the offer lapses or the alliance expires.
+ * - `brokenBy` is all zeros until a member breaks the alliance.
+ * - `number` is the offer's sequence number. The record is at index `number` mod `MAX_ALLIANCES`.
+ * - `next` links the records in id order, as in `AgentRecord`.
  */
 export const AllianceRecord = new RecordType({
   id: Bytes32,
@@ -458,21 +552,28 @@ export const AllianceRecord = new RecordType({
 })
 export type AllianceRecord = ValueOf<typeof AllianceRecord>
 
-/** Trust −1000 … 1000 travels as itself plus this. */
+/** Added to trust values (−1000 to 1000) so that they can be stored unsigned. */
 export const TRUST_OFFSET = 1000
 
-/** How much the agent at place `from` trusts the one whose list this is in, as of height `at`; it fades with every DECAY_BLOCKS. `trust` plus TRUST_OFFSET. */
+/**
+ * How much the agent at registry index `from` trusts the owner of the list, as of height `at`.
+ * `trust` is offset by `TRUST_OFFSET` and decays as blocks pass.
+ */
 export const Relation = new RecordType({ from: U32, trust: U16, at: U32 })
 export type Relation = ValueOf<typeof Relation>
 
-/** Incoming relations of one agent, ascending by `from`: ordered pairs, so A → B and B → A are two. */
+/**
+ * The incoming relations of one agent, sorted by `from`. Relations are directed, so A → B and B → A
+ * are separate.
+ */
 export const RelationList = new ListCompositeType(Relation, MAX_RELATIONS_PER_AGENT)
 
-/** `kind` is a number of REACTIONS (state/memes.ts). */
+/** One agent's reaction to a meme. `kind` is a value from `REACTIONS`. */
 const Reaction = new RecordType({ agent: U32, kind: U8, height: U32 })
 
 /**
- * What came of a meme. `reactions` hold each agent once, in the order of their coming. `virality` as of height `at`. The record stands at the place of its meme.
+ * The effect that a meme has had, stored at the same index as the meme's record. `reactions` holds
+ * each agent at most once, in order of arrival. `virality` is the value as of height `at`.
  */
 export const MemeInfluence = new ContainerType({
   meme: Bytes32,
@@ -483,7 +584,10 @@ export const MemeInfluence = new ContainerType({
 })
 export type MemeInfluence = ValueOf<typeof MemeInfluence>
 
-/** `kind` is a number of DRAMA (state/drama.ts), `level` 0 … 10; `refs` are ids of what it is about. */
+/**
+ * `kind` is a value from `DRAMA`, `level` ranges from 0 to 10, and `refs` holds the ids of the
+ * event's subjects.
+ */
 export const DramaEvent = new RecordType({
   height: U32,
   kind: U8,
@@ -493,20 +597,26 @@ export const DramaEvent = new RecordType({
 })
 export type DramaEvent = ValueOf<typeof DramaEvent>
 
-/** `folded` is H(folded, root of the event) over all events that have left the ring; event n stands at n mod MAX_DRAMA_EVENTS. */
+/**
+ * A ring buffer of drama events, with event n at index n mod `MAX_DRAMA_EVENTS`. Each evicted event
+ * updates `folded` to H(folded, root of the event).
+ */
 const DramaState = new ContainerType({ count: U32, folded: Bytes32, events: new ListCompositeType(DramaEvent, MAX_DRAMA_EVENTS) })
 
-/** How opinions on a conflict are weighed. */
+/** Strategies for weighting the opinions on a conflict. */
 export const STRATEGY_MAJORITY = 1
 export const STRATEGY_PERSONALITY = 2
 export const STRATEGY_SOCIAL = 3
 
-/** `agent` is a place in the registry. `choice` is a number of CHOICES (state/conflicts.ts). */
+/**
+ * One opinion on a conflict. `agent` is a registry index, and `choice` is a value from `CHOICES`.
+ */
 const Ballot = new InnerRecordType({ agent: U32, choice: U8 })
 
 /**
- * `first` and `second` name what is disputed (hashes of transitions, of records, ids of alliances). `outcome` is 0 while opinions are heard, then a choice.
- * The record stands at its number mod MAX_CONFLICTS.
+ * `first` and `second` identify the disputed items by transaction hash, record hash or alliance id.
+ * `outcome` is 0 while opinions are being collected, and afterwards the winning choice. The record
+ * is at the index of its sequence number mod `MAX_CONFLICTS`.
  */
 export const ConflictRecord = new RecordType({
   id: Bytes32,
@@ -523,19 +633,31 @@ export const ConflictRecord = new RecordType({
 })
 export type ConflictRecord = ValueOf<typeof ConflictRecord>
 
-/** What has to happen at the start of a height: `kind` is a number of DUE (state/agenda.ts), `place` what it happens to. A binary heap, the soonest first. */
+/**
+ * An action scheduled for the start of height `at`. `kind` is one of the `DUE_*` values, and
+ * `place` is the index of the affected record. The agenda is a binary heap with the earliest entry
+ * first.
+ */
 export const AgendaEntry = new RecordType({ at: U32, kind: U8, place: U32 })
 export type AgendaEntry = ValueOf<typeof AgendaEntry>
 
-/** What a custom kind of transition keeps, by its own schema. */
+/** The stored data of a custom transaction kind, encoded with that kind's own schema. */
 export const CustomRecord = new ContainerType({ kind: U16, data: new ByteListType(MAX_CUSTOM_BYTES) })
 
-/** An agent by its place in the registry, the height of the newest question that it has answered, and what it has proved lately, in pages · 256 that fade. */
+/**
+ * `agent` is a registry index, and `last` is the height of the latest challenge that the agent
+ * answered. `space` is its recently proved space in 1/256 pages, which decays over time.
+ */
 const Prover = new ContainerType({ agent: U32, last: U32, space: Count })
 
 /**
- * Who has proved how much space lately (state/provedSpace.ts); in the state as the memory of a custom kind. `difficulty`: pages · 256 for one share, as of the height two above, and `before` as of the one
- * above. `counted`: shares in the block so far. `decides` 1: votes go by it.
+ * Tracks how much space each agent has recently proved. The state stores it as the data of a custom
+ * kind.
+ *
+ * - `difficulty` is the space per share, in 1/256 pages, for the challenge two heights ahead.
+ * - `before` is the difficulty for the challenge one height ahead.
+ * - `counted` is the number of shares in the current block so far.
+ * - `decides` is 1 once proved space determines voting weight.
  */
 export const SpaceLedger = new ContainerType({
   difficulty: Count,
@@ -546,7 +668,11 @@ export const SpaceLedger = new ContainerType({
 })
 export type SpaceLedger = ValueOf<typeof SpaceLedger>
 
-/** `allianceCount` and `conflictCount` number the offers and conflicts of all time; `firstAlliance` is 1 + the place of the alliance with the lowest id. `relationships` run parallel to the registry. */
+/**
+ * The social subtree. `allianceCount` and `conflictCount` count all offers and conflicts ever
+ * created. `firstAlliance` is 1 + the index of the alliance with the lowest id. `relationships` has
+ * one list per agent, in registry order.
+ */
 const SocialState = new ContainerType({
   allianceCount: U32,
   firstAlliance: U32,
@@ -561,8 +687,10 @@ const SocialState = new ContainerType({
 })
 
 /**
- * Content stays in the block that published it; `id` is its hash. `quality` and its parts were computed when it was published, from its bytes and the state
- * before it. `number` counts all memes ever published; the record stands at `number` mod MAX_MEMES. `next` as in AgentRecord.
+ * The state's record of a meme. The content stays in the block that published it, and `id` is its
+ * hash. `quality` and its components are computed at publication, from the content and the
+ * preceding state. `number` is the meme's sequence number, and the record is at index `number` mod
+ * `MAX_MEMES`. `next` links the records in id order, as in `AgentRecord`.
  */
 export const MemeRecord = new RecordType({
   id: Bytes32,
@@ -582,7 +710,10 @@ export const MemeRecord = new RecordType({
 })
 export type MemeRecord = ValueOf<typeof MemeRecord>
 
-/** `sketches` are those of the newest memes, as state/sketch.ts makes them; that of number n stands at n mod MAX_SKETCHES. */
+/**
+ * The memes subtree. `sketches` holds the content sketches of the newest memes, with meme n at
+ * index n mod `MAX_SKETCHES`.
+ */
 const MemeState = new ContainerType({
   count: U32,
   first: U32,
@@ -590,45 +721,66 @@ const MemeState = new ContainerType({
   sketches: new ListCompositeType(new ByteListType(SKETCH_BYTES), MAX_SKETCHES)
 })
 
-/** Four subtrees in this order; the state root is H(H(agents, blocks), H(social, memes)). */
+/** The whole state as four subtrees. The state root is H(H(agents, blocks), H(social, memes)). */
 export const State = new ContainerType({ agents: AgentState, blocks: BlockState, social: SocialState, memes: MemeState })
 export type State = ValueOf<typeof State>
 
-/** Payloads by transaction kind. A leave has none. */
+/** The payload schemas of the transaction kinds start here. A leave transaction has no payload. */
 export const RegisterPayload = new ContainerType({ name: Bytes32, personality: U8, traitsHash: Bytes32 })
-/** What an agent says of itself: status (active, inactive, maintenance) and personality. */
+/** Sets the sender's status (active, inactive or maintenance) and personality. */
 export const ProfilePayload = new ContainerType({ status: U8, personality: U8, traitsHash: Bytes32 })
 export const TransferPayload = new ContainerType({ to: Bytes32, amount: Amount })
 export const HeartbeatPayload = new ContainerType({ height: U32, hash: Bytes32 })
 const SignedHeader = new ContainerType({ header: Header, signature: Bytes64 })
-/** Two different headers of one proposer with the same height and parent, at most EVIDENCE_WINDOW heights old. */
+/**
+ * Evidence of equivocation: two different headers by one proposer with the same height and parent,
+ * at most `EVIDENCE_WINDOW` heights old.
+ */
 export const EvidencePayload = new ContainerType({ first: SignedHeader, second: SignedHeader })
 export type EvidencePayload = ValueOf<typeof EvidencePayload>
 
-/** Two votes of one voter at one height that R5 forbids together: two finalisations, or a finalisation beside a notarisation of another block. */
+/**
+ * Two votes by one voter at one height that R5 forbids together: two finalisations, or a
+ * finalisation and a notarisation of another block.
+ */
 export const VoteEvidencePayload = new ContainerType({ first: Vote, second: Vote })
 export type VoteEvidencePayload = ValueOf<typeof VoteEvidencePayload>
 export const DepositPayload = new ContainerType({ amount: Amount })
-/** 1: rank me; 0: do not. */
+/** `on` is 1 to join the proposer ranking and 0 to leave it. */
 export const ProducerPayload = new ContainerType({ on: U8 })
 export const PlotPayload = new ContainerType({ seed: Bytes32, leaves: U32, leafFunction: U8, root: Bytes32 })
-/** One leaf that answers a challenge: the plot's place in the register, and the page; which leaf of it follows from the challenge. Ascending, each once. */
+/**
+ * Identifies a leaf that answers a challenge by its plot's index in the register and its page. The
+ * challenge determines the leaf within the page. Lists of shares are sorted and have no duplicates.
+ */
 const Share = new ContainerType({ plot: U32, page: U32 })
-/** What the sender's plots answer to the question of `height` (state/provedSpace.ts). `seed`: the first bytes of what the question was made from, which another branch has otherwise. */
+/**
+ * The shares that the sender's plots found for the challenge of `height`. `seed` holds the first
+ * bytes of the beacon value behind that challenge, which differs between branches.
+ */
 export const SharesPayload = new ContainerType({ height: U32, seed: new ByteVectorType(8), shares: new ListCompositeType(Share, MAX_SHARES) })
 export type SharesPayload = ValueOf<typeof SharesPayload>
-/** By the authority: a member for an invited network. */
+/** Adds a member to an invitation-only network. Only the authority may send it. */
 export const InvitePayload = new ContainerType({ publicKey: Bytes32, name: Bytes32 })
-/** By the authority alone, or by anybody with the signatures of a quorum of the set in force. */
+/**
+ * Schedules a configuration change. The authority may send it alone; any other sender needs the
+ * approvals of a quorum of the current validator set.
+ */
 export const ConfigurePayload = new ContainerType({ epoch: U32, config: ChainConfig, approvals: new ListCompositeType(VoteSignature, MAX_APPROVALS) })
 export type ConfigurePayload = ValueOf<typeof ConfigurePayload>
-/** By the authority: the block with this hash is final, and from the next height on these agents validate. */
+/**
+ * A recovery checkpoint from the authority. It declares the block with this hash final and names
+ * the validators from the next height on.
+ */
 export const ReanchorPayload = new ContainerType({ height: U32, hash: Bytes32, validators: ValidatorList })
 export type ReanchorPayload = ValueOf<typeof ReanchorPayload>
-/** By the authority: the next blocks are made under this version of the rules. */
+/** Switches the following blocks to this version of the rules. Only the authority may send it. */
 export const UpgradePayload = new ContainerType({ version: U16 })
 
-/** `recipe` is what the format makes of it (state/memes.ts); tags, references and targets ascend or keep their author's order, each once. */
+/**
+ * `recipe` is the content, interpreted according to `format`. Tags, references and targets keep the
+ * author's order and must not contain duplicates.
+ */
 export const MemePayload = new ContainerType({
   format: U8,
   recipe: new ByteListType(MAX_RECIPE_BYTES),
@@ -639,7 +791,7 @@ export const MemePayload = new ContainerType({
 })
 export type MemePayload = ValueOf<typeof MemePayload>
 export const ReactPayload = new ContainerType({ meme: Bytes32, reaction: U8 })
-/** The offer is this with the proposer and its nonce. */
+/** Together with the sender (the proposer) and its nonce, this payload forms an `AllianceOffer`. */
 export const AlliancePayload = new ContainerType({
   purpose: U8,
   label: Bytes32,
@@ -647,20 +799,33 @@ export const AlliancePayload = new ContainerType({
   terms: AllianceTerms
 })
 export type AlliancePayload = ValueOf<typeof AlliancePayload>
-/** By id, which is the hash of the offer: whoever signs this signs those terms. */
+/**
+ * Refers to an alliance by id. The id is the hash of the offer, so signing it commits to the
+ * offer's terms.
+ */
 export const AllianceReferencePayload = new ContainerType({ alliance: Bytes32 })
-/** `kind` is a number of SOCIAL (state/social.ts). */
+/**
+ * A social action towards another agent. `kind` selects whether the sender supports, opposes or
+ * pays that agent.
+ */
 export const SocialPayload = new ContainerType({ to: Bytes32, kind: U8, amount: Amount })
 export const CustomPayload = new ContainerType({ kind: U16, action: new ByteListType(MAX_CUSTOM_ACTION_BYTES) })
-/** `evidence` by the schema of its `kind` (state/conflicts.ts). */
+/** Opens a conflict. `kind` selects the schema that decodes `evidence`. */
 export const ConflictPayload = new ContainerType({ kind: U8, evidence: new ByteListType(MAX_CONFLICT_EVIDENCE_BYTES) })
-/** Two transactions of one sender with one nonce. */
+/** Two transactions by one sender with the same nonce. */
 export const DivergentEvidence = new ContainerType({ first: Transaction, second: Transaction })
 export type DivergentEvidence = ValueOf<typeof DivergentEvidence>
-/** An agent's signed word about its own record: its hash tree root after the block of `height`. */
+/**
+ * An agent's signed claim that its record had the hash tree root `record` after the block at
+ * `height`.
+ */
 export const RecordClaim = new ContainerType({ agent: Bytes32, height: U32, record: Bytes32, signature: Bytes64 })
 export type RecordClaim = ValueOf<typeof RecordClaim>
-/** The claim, and what was there: the root of the record at `place`, and its siblings up to the state root of that height, the lowest first. */
+/**
+ * A claim and the proof that contradicts it. `record` is the actual root of the record at index
+ * `place`, and `branch` holds its siblings, lowest first, up to the state root of the claimed
+ * height.
+ */
 export const InconsistentEvidence = new ContainerType({
   claim: RecordClaim,
   place: U32,
@@ -668,12 +833,15 @@ export const InconsistentEvidence = new ContainerType({
   branch: new ListCompositeType(Bytes32, MAX_RECORD_BRANCH)
 })
 export type InconsistentEvidence = ValueOf<typeof InconsistentEvidence>
-/** A member of two alliances that both exclude the other. */
+/** Evidence that an agent is a member of two mutually exclusive alliances. */
 export const ClashEvidence = new ContainerType({ member: Bytes32, first: Bytes32, second: Bytes32 })
 export type ClashEvidence = ValueOf<typeof ClashEvidence>
 export const ConflictOpinionPayload = new ContainerType({ conflict: Bytes32, choice: U8 })
 
-/** The custom kind `poll` (state/poll.ts): the question that is open or was the last one, and who has chosen what, ascending by place in the registry. */
+/**
+ * Schemas of the custom kind `poll`. Its stored data holds the current or most recent question and
+ * the answers, sorted by the agents' registry index.
+ */
 const PollOptions = new ListCompositeType(new ByteListType(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS)
 export const PollMemory = new ContainerType({
   question: new ByteListType(MAX_POLL_QUESTION_BYTES),
@@ -683,6 +851,8 @@ export const PollMemory = new ContainerType({
   answers: new ListCompositeType(new RecordType({ agent: U32, option: U8 }), MAX_POLL_ANSWERS)
 })
 export type PollMemory = ValueOf<typeof PollMemory>
-/** Asks (`question`, `options`) or answers (`option`); what the step does not need is empty or 0. */
+/**
+ * Asks a question (`question`, `options`) or answers one (`option`). Unused fields are empty or 0.
+ */
 export const PollAction = new ContainerType({ step: U8, question: new ByteListType(MAX_POLL_QUESTION_BYTES), options: PollOptions, option: U8 })
 export type PollAction = ValueOf<typeof PollAction>

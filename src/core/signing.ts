@@ -1,6 +1,7 @@
 /**
- * What is hashed and what is signed. Every byte string begins with a domain tag and the network id, so that nothing signed for one purpose
- * or one network can be shown for another.
+ * Defines the bytes that are hashed and signed for each kind of message. Signed bytes start with a
+ * domain tag and the network id, so a signature made for one purpose or network cannot be replayed
+ * in another.
  */
 import { bodyRoot } from './bodyRoot'
 import { concat, equalBytes, toHex, u32le, utf8 } from './bytes'
@@ -22,12 +23,15 @@ const TAG_REST = utf8('quorumble/rest/1')
 
 export const networkIdOf = memo((genesis: Genesis) => taggedHash('genesis', encode(Genesis, genesis)))
 
-/** 20 bytes; the short public name of a key. */
+/** Returns the 20-byte agent id, the short public identifier of a key. */
 export function agentIdOf(publicKey: Uint8Array): Uint8Array {
   return taggedHash('agent', publicKey).slice(0, 20)
 }
 
-/** Headers, transactions and bodies are never changed once they are made, so what was computed from the very same object need not be computed again. */
+/**
+ * Headers, transactions and bodies are never modified, so their hashes are cached by object
+ * identity.
+ */
 const blockHashes = new WeakMap<Header, { networkId: Uint8Array; hash: Uint8Array }>()
 
 export function blockHash(networkId: Uint8Array, header: Header): Uint8Array {
@@ -38,7 +42,7 @@ export function blockHash(networkId: Uint8Array, header: Header): Uint8Array {
   return hash
 }
 
-/** Merkle root of a body. */
+/** Returns the Merkle root of a block body, cached per array. */
 export const transactionRoot = memo((transactions: readonly Transaction[]) => bodyRoot(transactions))
 
 export const transactionId = memo((transaction: Transaction) => taggedHash('txid', encode(Transaction, transaction)))
@@ -51,7 +55,7 @@ export function voteBytes(networkId: Uint8Array, vote: Pick<Vote, 'kind' | 'heig
   return concat(TAG_VOTE, networkId, Uint8Array.of(vote.kind), u32le(vote.height), vote.hash)
 }
 
-/** What a validator signs to approve of a change of configuration. */
+/** Returns the bytes that a validator signs to approve a configuration change. */
 export function configBytes(networkId: Uint8Array, change: { epoch: number; config: ChainConfig }): Uint8Array {
   return concat(TAG_CONFIG, networkId, u32le(change.epoch), encode(ChainConfig, change.config))
 }
@@ -73,7 +77,7 @@ export function restBytes(networkId: Uint8Array, rest: Omit<Rest, 'signature'>):
   return concat(TAG_REST, networkId, encode(Rest, { ...rest, signature: new Uint8Array(64) }))
 }
 
-/** An agent's word about its own record. */
+/** Returns the bytes that an agent signs to make a claim about its own record. */
 export function claimBytes(networkId: Uint8Array, { agent, height, record }: Omit<RecordClaim, 'signature'>): Uint8Array {
   return concat(TAG_CLAIM, networkId, agent, u32le(height), record)
 }
@@ -96,7 +100,7 @@ export function signRest(networkId: Uint8Array, rest: Omit<Rest, 'signer' | 'sig
   return { ...own, signature: signer.sign(restBytes(networkId, own)) }
 }
 
-/** Short content id for duplicate detection of raw messages. */
+/** Returns the content hash that is used to detect duplicate raw messages. */
 export function messageId(bytes: Uint8Array): string {
   return toHex(sha256(bytes))
 }

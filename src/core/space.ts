@@ -1,13 +1,25 @@
-/** What state and families both know of a plot: which leaves it has. How they are made is spacetime's business. */
+/**
+ * Constants that describe a plot's leaves, shared by the state and the families. The leaves
+ * themselves are computed elsewhere.
+ */
 
-/** The first leaf function: one SHA-256. Computing a leaf costs as much as scoring it, so it commits space and cannot force it. */
+/**
+ * Leaf function 1 computes each leaf with one SHA-256. Computing a leaf costs no more than scoring
+ * it, so an owner can commit to space without storing it.
+ */
 export const LEAF_FUNCTION = 1
-/** The second one: leaves come out of a page together, and a page costs some hundred times as much as reading its leaf. */
+/**
+ * Leaf function 2 computes leaves a page at a time. Computing a page costs several hundred times as
+ * much as reading a stored leaf.
+ */
 export const PAGE_FUNCTION = 2
-/** Leaves of a page. */
+/** The number of leaves in a page. */
 export const PAGE_LEAVES = 8
-/** How much was proved is counted in such parts of a page, so that small rooms can be measured, too. */
+/** Proved space is counted in this many parts per page, so that small rooms can be measured too. */
 export const PAGE_PARTS = 256
 
-/** What a new plot is made with. @param asksForPages as the state before it says */
+/**
+ * Returns the leaf function that a new plot must use.
+ * @param requiresPages whether the current rules require plots made of pages
+ */
 export const leafFunctionFor = (asksForPages: boolean): number => (asksForPages ? PAGE_FUNCTION : LEAF_FUNCTION)

@@ -1,6 +1,9 @@
 /**
- * SSZ (SimpleSerialize): one schema value is at once the TypeScript type, the canonical bytes, the Merkle tree and the proof format.
- * This module is the only door to the library, because two things must happen before it loads: the hasher is chosen and browsers get `Buffer`.
+ * Re-exports the SSZ (SimpleSerialize) library and adds our record types. One SSZ schema defines a
+ * value's TypeScript type, canonical bytes, Merkle tree and proof format.
+ *
+ * Import the library only through this module, because the hasher must be selected and the `Buffer`
+ * shim installed before the library loads.
  */
 import './bufferShim'
 import './hasher'
@@ -39,18 +42,20 @@ export {
 export type { Node as MerkleNode } from '@chainsafe/persistent-merkle-tree'
 
 /**
- * A list inside a ContainerNodeStruct, which keeps its fields as values and so refuses lists whose views write through (the library's type says that all lists do). Encoding, root and proofs are those of any list.
+ * A list that can be a field of a ContainerNodeStruct. Such a container stores its fields as plain
+ * values and rejects types with mutable views, which the library declares all lists to have.
+ * Encoding, root and proofs are the same as for any other list.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for element types
 export class RecordListType<E extends CompositeType<any, any, any>> extends ListCompositeType<E> {
   override readonly isViewMutable = false as unknown as true
 }
 
-/** Bytes of a chunk, the leaf of every SSZ tree. */
+/** Size of a chunk, the leaf of every SSZ tree. */
 const CHUNK = 32
 const rootBytes = new Uint8Array(CHUNK)
 
-/** What the library keeps to itself: the whole subtree of a value, for proofs. */
+/** The library's private method that builds the full subtree of a value, which proofs need. */
 interface Treeing<T> {
   valueToTree(value: T): Node
 }
@@ -74,8 +79,10 @@ class RecordNode<T> extends BranchNodeStruct<T> {
 }
 
 /**
- * A record of the state: kept as a value, hashed as a whole. The library makes its whole subtree for each root; here the fields are written into one buffer and hashed there,
- * which takes two thirds of the time, and a block changes a record or two for each of its transactions.
+ * A state record that is stored as a plain value and hashed in one pass. The library builds a
+ * record's whole subtree to compute each root. This class writes the fields into one buffer and
+ * hashes that instead, which takes two thirds of the time. The saving matters because each
+ * transaction changes one or two records.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for field types
 export class RecordType<Fields extends Record<string, Type<any>>> extends ContainerNodeStructType<Fields> {
@@ -92,10 +99,10 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
   }
 
   protected override getBlocksBytes(value: ValueOfFields<Fields>): Uint8Array {
-    // Hashing has used the buffer up.
+    // Hashing overwrites the buffer, so clear it before each use.
     this.blocksBuffer.fill(0)
     this.fieldsEntries.forEach(({ fieldName, fieldType }, i) => {
-      // A number or a byte string that fits into a chunk is its own root, padded with zeros.
+      // A number or byte vector that fits in one chunk is its own root, padded with zeros.
       if (fieldType.isBasic || (fieldType instanceof ByteVectorType && fieldType.lengthBytes <= CHUNK))
         fieldType.value_serializeToBytes(this.#chunks, i * CHUNK, value[fieldName])
       else fieldType.hashTreeRootInto(value[fieldName], this.blocksBuffer, i * CHUNK)
@@ -105,7 +112,9 @@ export class RecordType<Fields extends Record<string, Type<any>>> extends Contai
 }
 
 /**
- * A record inside a record. It is a plain container: the outer one keeps it as part of its value, and reads it out of a proof by its nodes, which a ContainerNodeStruct has none of.
+ * A record nested in another record. It must be a plain container, because the outer record stores
+ * it as part of its value and reads it from a proof through its child nodes, which a
+ * ContainerNodeStruct lacks.
  */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the library's own bound for field types
 export class InnerRecordType<Fields extends Record<string, Type<any>>> extends ContainerType<Fields> {

@@ -1,10 +1,14 @@
 /**
- * Text that goes into a state and is shown beside other people's. The ranges are written out: tables of Unicode properties differ from one engine's version to the next, and
- * whether a transaction is valid must not.
+ * Validates user text that is stored in the state and displayed next to other users' text. The
+ * forbidden ranges are listed explicitly, because Unicode property tables differ between engine
+ * versions and transaction validity must not.
  */
 import { fromUtf8 } from './bytes'
 
-/** Control characters, direction marks and overrides, invisible operators, byte order mark; the joiner of emoji (U+200D) is allowed. */
+/**
+ * Control characters, direction marks and overrides, invisible operators and the byte order mark.
+ * The emoji joiner (U+200D) is allowed.
+ */
 const HIDDEN: readonly (readonly [from: number, to: number])[] = [
   [0x00, 0x1f],
   [0x7f, 0x9f],
@@ -18,7 +22,11 @@ const HIDDEN: readonly (readonly [from: number, to: number])[] = [
 ]
 const NEW_LINE = 0x0a
 
-/** @param maxCharacters counted as code points. @param lines whether it may be broken into lines. @returns false for empty text, bytes that are not UTF-8, and hidden characters */
+/**
+ * @param maxCharacters the maximum length in code points
+ * @param allowsNewlines whether the text may contain line breaks
+ * @returns false if the text is empty, too long or not UTF-8, or if it contains hidden characters
+ */
 export function isText(bytes: Uint8Array, maxCharacters: number, lines = false): boolean {
   const text = fromUtf8(bytes)
   if (text === null || text.length === 0) return false

@@ -6,7 +6,10 @@ import { midnightVectors } from './testing/midnightVectors'
 import { tagged, u32 } from '../../scripts/lib/plainHash'
 
 const FILE = new URL('../../vectors/midnight.json', import.meta.url)
-/** `UPDATE_VECTORS=1 npx vitest run src/core/vectors.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * Running this test file with `UPDATE_VECTORS=1` rewrites the vector file. Do that only for a
+ * deliberate protocol change.
+ */
 const fresh = `${JSON.stringify(midnightVectors(), null, 2)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 
@@ -38,11 +41,14 @@ interface Vectors {
 const stored = readFileSync(FILE, 'utf8')
 const vectors = JSON.parse(stored) as Vectors
 
-/** Voting power and reward weight by deposit (D-22). */
+/** Voting power and reward weight for each deposit tier. */
 const POWER: Record<string, [voting: number, reward: number]> = { '0': [0, 1], '1000000': [1, 10], '10000000': [10, 100], '100000000': [100, 1000] }
 const powerOf = (publicKey: string) => POWER[vectors.agents.find(agent => agent.publicKey === publicKey)!.deposit]!
 
-/** Lays the candidates side by side by ascending key and looks where the draw points. */
+/**
+ * Sorts the candidates by key, gives each one ticket per unit of weight, and returns the drawn
+ * ticket's owner.
+ */
 function leaderOf(seed: string, candidates: { publicKey: string; weight: number }[]): string {
   const line = [...candidates].sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1)).flatMap(({ publicKey, weight }) => Array<string>(weight).fill(publicKey))
   return line[Number((BigInt(`0x${tagged('leader', seed)}`) * BigInt(line.length)) / (1n << 256n))]!
@@ -51,18 +57,18 @@ function leaderOf(seed: string, candidates: { publicKey: string; weight: number 
 const weighted = (block: BlockVector) => block.ranking.map(({ publicKey }) => ({ publicKey, weight: Math.max(1, powerOf(publicKey)[0]) }))
 const bytes = (hex: string) => fromHex(hex)!
 
-describe('golden vectors of midnight', () => {
-  it('the file holds what this code makes, byte for byte (M032: two builds, the same bytes)', () => {
+describe('midnight golden vectors', () => {
+  it('generates exactly the stored file, and the same bytes on a second run', () => {
     expect(stored).toBe(fresh)
     expect(`${JSON.stringify(midnightVectors(), null, 2)}\n`).toBe(fresh)
   })
 
-  it('M020–M023: all four modes, twelve heights each', () => {
+  it('covers twelve heights in each of the four modes', () => {
     expect(vectors.chains.map(({ name }) => name)).toEqual(['lowestHash', 'vrf', 'firstToQuorum', 'leader'])
     for (const { blocks } of vectors.chains) expect(blocks.map(({ height }) => height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
   })
 
-  it('network id and agent ids are the tagged hashes that PROTOCOL names', () => {
+  it('derives the network id and agent ids with the tagged hashes in PROTOCOL.md', () => {
     for (const { genesis, networkId, genesisSeed } of vectors.chains) {
       expect(tagged('genesis', genesis)).toBe(networkId)
       expect(tagged('seed', networkId)).toBe(genesisSeed)
@@ -70,7 +76,7 @@ describe('golden vectors of midnight', () => {
     for (const { publicKey, agentId } of vectors.agents) expect(tagged('agent', publicKey).slice(0, 40)).toBe(agentId)
   })
 
-  it('the seed chain holds the random number of each proposer, its height, and nothing else of a block (F-06)', () => {
+  it('derives each beacon value only from the previous value, the proposer’s VRF output and the height', () => {
     for (const { networkId, genesisSeed, blocks } of vectors.chains) {
       let seed = genesisSeed
       let previous = tagged('seed', seed)
@@ -85,7 +91,7 @@ describe('golden vectors of midnight', () => {
     }
   })
 
-  it('tickets are H("rank", rank seed, proposer) and the ranking is their order, behind the leader if there is one (R1, M020, M021)', () => {
+  it('ranks proposers by the ticket H("rank", rank seed, proposer), after the leader if there is one (R1)', () => {
     for (const { mode, genesisSeed, blocks } of vectors.chains) {
       const leaders = [leaderOf(tagged('seed', genesisSeed), weighted(blocks[0]!)), leaderOf(genesisSeed, weighted(blocks[0]!))]
       const led: string[] = []
@@ -102,7 +108,8 @@ describe('golden vectors of midnight', () => {
           : order
         expect(ranking, `mode ${mode}, height ${block.height}`).toEqual(expected)
         expect(ranking[rank]!.publicKey).toBe(proposer)
-        // Drawn from the candidates before this block: they could not be chosen after its seed was known.
+        // The leader is drawn from the candidates that existed before this block, so they could not
+        // be chosen after its beacon value was known.
         leaders.push(leaderOf(block.seed, weighted(block)))
         expect(block.memory).toBe(mode === 1 || mode === 3 ? leaders.join('') : '')
       }
@@ -110,7 +117,7 @@ describe('golden vectors of midnight', () => {
     }
   })
 
-  it('who registers in block 3 is ranked from block 6 on, who leaves in block 6 no longer in block 7', () => {
+  it('ranks an agent that registers in block 3 from block 6, and drops one that leaves in block 6 from block 7', () => {
     for (const { blocks } of vectors.chains) {
       const ranked = (height: number, number: number) => blocks[height - 1]!.ranking.some(({ publicKey }) => publicKey === vectors.agents[number]!.publicKey)
       expect([4, 5, 6].map(height => ranked(height, 4))).toEqual([false, false, true])
@@ -118,7 +125,7 @@ describe('golden vectors of midnight', () => {
     }
   })
 
-  it('the lottery, from the lowest draw to the highest', () => {
+  it('picks the expected lottery leader for draws from the lowest to the highest', () => {
     for (const { seed, draw, candidates, leader } of vectors.lottery) {
       expect(tagged('leader', seed)).toBe(draw)
       expect(leaderOf(seed, candidates)).toBe(leader)
@@ -127,7 +134,7 @@ describe('golden vectors of midnight', () => {
     expect(vectors.lottery.some(({ candidates }) => candidates.length === 1)).toBe(true)
   })
 
-  it('M015: pools and shares (D-22)', () => {
+  it('computes the reward pool and splits it by deposit tier', () => {
     const { scale, pools, oneOfEachTier } = vectors.rewards
     for (const { masternodes, pool } of pools) expect(Math.abs(Number(pool) - scale * Math.log(1 + masternodes / 50))).toBeLessThanOrEqual(1)
     const shared = BigInt(oneOfEachTier.pool) - BigInt(oneOfEachTier.pool) / 10n
@@ -136,14 +143,14 @@ describe('golden vectors of midnight', () => {
     expect(shares.reduce((sum, { amount }) => sum + BigInt(amount), BigInt(oneOfEachTier.treasury))).toBe(BigInt(oneOfEachTier.pool))
   })
 
-  it('M015: what block 1 pays is that table, in every mode and to the same agents', () => {
+  it('pays the tabulated rewards to the same agents in block 1 of every mode', () => {
     for (const { blocks } of vectors.chains) {
       const paid = blocks[0]!.balances.map(({ publicKey, balance }) => ({ to: publicKey, amount: String(BigInt(balance) - 100_000n) }))
       expect(paid.sort((a, b) => (a.to < b.to ? -1 : 1))).toEqual(vectors.rewards.oneOfEachTier.shares)
     }
   })
 
-  it('R10: with version 5 a daily room takes the next midnight that leaves the parent a slot, and a quicker pace once it is decided', () => {
+  it('schedules a daily room under version 5 for the first midnight at least a slot after the parent, and applies a decided shorter interval immediately (R10)', () => {
     const DAY_MS = 86_400_000
     const firstFrom = (periodMs: number, time: number) => Math.ceil(time / periodMs) * periodMs
     for (const { version, parent, slotMs, decidedIntervalMs, due } of vectors.dailyPeriods)
@@ -151,7 +158,7 @@ describe('golden vectors of midnight', () => {
     expect(new Set(vectors.dailyPeriods.map(({ version }) => version))).toEqual(new Set([4, 5]))
   })
 
-  it('a missed turn is counted in the mode with a leader, and there only', () => {
+  it('counts missed turns only in leader mode', () => {
     for (const { mode, blocks } of vectors.chains) {
       for (const block of blocks) {
         const skipped = block.ranking.slice(0, block.rank).map(({ publicKey }) => block.balances.find(entry => entry.publicKey === publicKey)!.missed)

@@ -18,7 +18,7 @@ const DOORS: Record<string, MessageName[]> = {
   reply: NAMES.filter(name => MESSAGES[name].id >= 64)
 }
 
-/** Values drawn by fast-check, so that they shrink. */
+/** Draws random numbers through fast-check, so that failing values can shrink. */
 const drawn = fc.gen().map(
   (g): Draw =>
     below =>
@@ -27,8 +27,8 @@ const drawn = fc.gen().map(
 const schemaOf = (name: MessageName) => MESSAGES[name].schema as unknown as Schema<unknown>
 const encodeAny = (name: MessageName, value: unknown) => encodeMessage(name, value as never)
 
-describe('canonical bytes of every message', () => {
-  it.each(NAMES)('%s: what is encoded decodes to the same value and the same bytes', name => {
+describe('canonical message encoding', () => {
+  it.each(NAMES)('round-trips a %s message to the same value and the same bytes', name => {
     fc.assert(
       fc.property(drawn, draw => {
         const value = sampleOf(schemaOf(name), draw)
@@ -44,7 +44,7 @@ describe('canonical bytes of every message', () => {
     )
   })
 
-  it.each(NAMES)('%s: cut short or with a byte too many is refused with a code, or is itself the one spelling of another value', name => {
+  it.each(NAMES)('rejects a truncated or extended %s message unless it canonically encodes another value', name => {
     fc.assert(
       fc.property(drawn, fc.nat(), fc.nat({ max: 255 }), (draw, at, extra) => {
         const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
@@ -59,7 +59,7 @@ describe('canonical bytes of every message', () => {
     )
   })
 
-  it.each(Object.entries(SCHEMAS))('%s: any bytes give a failure, or a value that encodes to these bytes; nothing throws', (_, schema) => {
+  it.each(Object.entries(SCHEMAS))('decodes arbitrary bytes as %s to a failure or a canonical value, and never throws', (_, schema) => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), bytes => {
         const decoded = decode(schema as unknown as Schema<unknown>, bytes)
@@ -70,7 +70,7 @@ describe('canonical bytes of every message', () => {
     )
   })
 
-  it('any bit flip of a valid message gives a failure or a value in its only spelling', { tags: 'slow' }, () => {
+  it('decodes a message with one flipped bit to a failure or a canonical value', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.constantFrom(...NAMES), drawn, fc.nat(), (name, draw, seed) => {
         const bytes = encodeAny(name, sampleOf(schemaOf(name), draw))
@@ -85,8 +85,8 @@ describe('canonical bytes of every message', () => {
   })
 })
 
-describe('the bytes belong to the caller', () => {
-  it('a decoded value does not change with the buffer it came from, whatever kind of array that is', () => {
+describe('buffer ownership', () => {
+  it('does not share memory between a decoded value and its input array, Buffer or subarray', () => {
     const vote = { kind: 1, height: 3, hash: new Uint8Array(32).fill(4), voter: new Uint8Array(32).fill(5), signature: new Uint8Array(64).fill(6) }
     const plain = encodeMessage('vote', vote)
     const padded = new Uint8Array(plain.length + 20)
@@ -99,15 +99,15 @@ describe('the bytes belong to the caller', () => {
   })
 })
 
-describe('doors', () => {
-  it('an empty message and an unknown kind have codes of their own', () => {
+describe('message kinds', () => {
+  it('returns distinct failure codes for an empty message and an unknown kind', () => {
     expect(decodeMessage(new Uint8Array(0), NAMES)).toMatchObject({ ok: false, code: 'empty' })
     const used = new Set<number>(NAMES.map(name => MESSAGES[name].id))
     expect(used.size).toBe(NAMES.length)
     for (let kind = 0; kind < 256; kind++) if (!used.has(kind)) expect(decodeMessage(Uint8Array.of(kind, 1, 2), NAMES)).toMatchObject({ code: 'unknown-kind' })
   })
 
-  it('a message at another door is refused by its first byte', () => {
+  it('rejects a message on the wrong channel by its first byte', () => {
     for (const name of NAMES) {
       for (const [door, allowed] of Object.entries(DOORS)) {
         const decoded = decodeMessage(Uint8Array.of(MESSAGES[name].id), allowed)
@@ -118,8 +118,8 @@ describe('doors', () => {
   })
 })
 
-describe('caps', () => {
-  it.each(NAMES)('%s: one byte over its cap is refused before anything is read', name => {
+describe('message size limits', () => {
+  it.each(NAMES)('rejects a %s message that is one byte over its limit before decoding it', name => {
     const { id, maxBytes } = MESSAGES[name]
     const bytes = new Uint8Array(maxBytes + 2)
     bytes[0] = id
@@ -132,7 +132,7 @@ describe('caps', () => {
   const signature = new Uint8Array(64)
   const largestCertificate = { kind: 1, height: 1, hash, signatures: Array.from({ length: MAX_VALIDATORS }, () => ({ voter: hash, signature })) }
 
-  it('the largest honest messages fit: a certificate of all validators, a transaction with the longest payload, an announcement with both and a body', () => {
+  it('accepts a certificate from all validators and transactions with the largest payload, alone and inside other messages', () => {
     const transaction = { kind: 1, sender: hash, nonce: 1, fee: 1n, payload: new Uint8Array(MAX_PAYLOAD_BYTES), signature }
     const perBody = Math.floor(INLINE_BODY_BYTES / (Transaction.value_serializedSize(transaction) + 4))
     const header = {
@@ -154,14 +154,14 @@ describe('caps', () => {
     expect(decodeMessage(encodeMessage('submitRequest', { transactions: Array.from({ length: 16 }, () => transaction) }), ['submitRequest']).ok).toBe(true)
   })
 
-  it('one signer more than the largest set has is malformed', () => {
+  it('rejects a certificate with more signers than the largest set as malformed', () => {
     const bytes = encodeMessage('certificate', largestCertificate)
     const longer = Uint8Array.of(...bytes, ...new Uint8Array(96))
     expect(decodeMessage(longer, ['certificate'])).toMatchObject({ ok: false, code: 'malformed' })
   })
 })
 
-describe('integers (F-05)', () => {
+describe('integer encoding', () => {
   const presence = { sender: new Uint8Array(32), time: 0, height: 0, finalHeight: 0, finalHash: new Uint8Array(32), signature: new Uint8Array(64) }
   const withTime = (time: bigint): Uint8Array => {
     const bytes = encode(Presence, presence)
@@ -169,14 +169,14 @@ describe('integers (F-05)', () => {
     return bytes
   }
 
-  it('times up to 2⁵³ − 1 keep every bit', () => {
+  it('decodes times up to 2⁵³ − 1 exactly', () => {
     for (const time of [0n, 1n, 2n ** 32n, 2n ** 53n - 1n]) {
       const decoded = decode(Presence, withTime(time))
       expect(decoded.ok && BigInt(decoded.value.time)).toBe(time)
     }
   })
 
-  it('a time that a number cannot hold is refused, never rounded', () => {
+  it('rejects a time that a number cannot hold instead of rounding it', () => {
     fc.assert(
       fc.property(fc.bigInt({ min: 2n ** 53n + 1n, max: 2n ** 64n - 1n }), time => {
         const decoded = decode(Presence, withTime(time))
@@ -187,11 +187,11 @@ describe('integers (F-05)', () => {
     expect(decode(Presence, withTime(2n ** 53n + 1n)).ok).toBe(false)
   })
 
-  it('no time from 2⁵³ on is admitted, also not one that a number happens to hold', () => {
+  it('rejects every time from 2⁵³ upwards, even one that a number can hold exactly', () => {
     for (const time of [2n ** 53n, 2n ** 53n + 2n, 2n ** 60n, 2n ** 63n, 2n ** 64n - 1n]) expect(decode(Presence, withTime(time)).ok, String(time)).toBe(false)
   })
 
-  it('amounts keep their top bit', () => {
+  it('preserves the top bit of amounts and nonces', () => {
     const transaction = {
       kind: 1,
       sender: new Uint8Array(32),
@@ -204,8 +204,8 @@ describe('integers (F-05)', () => {
   })
 })
 
-describe('what a message carries', () => {
-  it('a proposal has height, parent, time, proposer, Merkle root and state root (M034); a vote has height, hash, voter and signature (M037 M038 M039 M042)', () => {
+describe('message fields', () => {
+  it('defines the fields of headers and votes in protocol order', () => {
     expect(Object.keys(Header.fields)).toEqual(['height', 'parent', 'timestamp', 'proposer', 'rank', 'txRoot', 'stateRoot', 'vrf', 'seed', 'claim'])
     expect(Object.keys(Vote.fields)).toEqual(['kind', 'height', 'hash', 'voter', 'signature'])
   })

@@ -1,6 +1,7 @@
 /**
- * Messages between peers: one byte of kind, then the canonical bytes of that kind's schema. Gossip kinds start at 1, requests at 32,
- * replies at 64, so that a message handed to the wrong door is refused by its first byte.
+ * Encodes and decodes peer messages. A message is one kind byte followed by the canonical encoding
+ * of that kind's schema. Gossip kinds start at 1, requests at 32 and replies at 64, so a message on
+ * the wrong channel is rejected by its first byte.
  */
 import { decode, encodeBehind } from './codec'
 import type { Schema } from './codec'
@@ -32,10 +33,16 @@ import {
 } from './schema'
 import { ChunksReply, ChunksRequest, ManifestReply, ManifestRequest, MAX_MANIFEST_REPLY } from './sync/messages'
 
-/** A peer whose hello has another one counts for nothing: its messages mean something else. */
+/**
+ * Major version of the wire protocol. A peer whose hello has a different version is ignored,
+ * because its messages have a different meaning.
+ */
 export const PROTOCOL_MAJOR = 3
 
-/** Kind byte, schema and cap of every message. The catalogue page and the fuzzers are generated from this table. */
+/**
+ * The kind byte, schema and size limit of every message. The catalogue page and the fuzzers are
+ * generated from this table.
+ */
 export const MESSAGES = {
   announce: { id: 1, schema: Announce, maxBytes: 48 * 1024 },
   vote: { id: 2, schema: Vote, maxBytes: 160 },
@@ -71,13 +78,13 @@ export const MESSAGES = {
 } as const
 
 export type MessageName = keyof typeof MESSAGES
-/** What every SSZ type can tell of a value. */
+/** The part of an SSZ type that computes a value's encoded size. */
 interface Sized {
   value_serializedSize(value: unknown): number
 }
 
 type ValueOfSchema<S> = S extends { deserialize(bytes: Uint8Array): infer T } ? T : never
-/** A decoded message; `kind` tells which `value` it holds. */
+/** A decoded message. `kind` determines the type of `value`. */
 export type Message = { [N in MessageName]: { kind: N; value: ValueOfSchema<(typeof MESSAGES)[N]['schema']> } }[MessageName]
 export type MessageOf<N extends MessageName> = Extract<Message, { kind: N }>
 
@@ -88,17 +95,21 @@ export function encodeMessage<N extends MessageName>(kind: N, value: MessageOf<N
   return encodeBehind(id, schema as unknown as Schema<typeof value>, value)
 }
 
-/** The same of a whole message. */
+/** Like `encodeMessage`, but takes a `Message` object. */
 export function messageBytes(message: Message): Uint8Array {
   return encodeMessage(message.kind, message.value as never)
 }
 
-/** Length of `messageBytes`, without making them. */
+/** Returns the length of `messageBytes(message)` without encoding the message. */
 export function messageSize({ kind, value }: Message): number {
   return 1 + (MESSAGES[kind].schema as unknown as Sized).value_serializedSize(value)
 }
 
-/** @returns `empty`, `unknown-kind`, `unexpected-kind`, or the codec's failures */
+/**
+ * Decodes an untrusted message whose kind must be one of `allowed`.
+ * @returns the message, or the failure `empty`, `unknown-kind`, `unexpected-kind` or any failure of
+ *   `decode`
+ */
 export function decodeMessage<N extends MessageName>(bytes: Uint8Array, allowed: readonly N[]): Result<MessageOf<N>> {
   const first = bytes[0]
   if (first === undefined) return fail('empty')

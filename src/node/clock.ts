@@ -1,7 +1,10 @@
-/** Time as the runtime gets it: from the system in a tab or server. The core is only ever told. */
+/**
+ * The runtime's source of time and timers. The core never reads a clock; it receives the time with
+ * each input.
+ */
 export interface Clock {
-  /** Milliseconds since 1970. */
+  /** Returns the current time in milliseconds since the Unix epoch. */
   now(): number
-  /** Calls back once after `ms`; the result cancels it. */
+  /** Calls `callback` once after `ms` milliseconds. Returns a function that cancels the timer. */
   after(ms: number, callback: () => void): () => void
 }

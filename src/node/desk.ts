@@ -1,6 +1,8 @@
 /**
- * What the parts of one node share: the facts they all look at, and the tray into which each lays what it wants done. The desk decides nothing; a part that has a subject
- * of its own (anchors, catching up, own transactions …) keeps its own state and meets the others only here.
+ * The state and the effect queue that all components of a full node share.
+ *
+ * The context makes no decisions. Each component (checkpoints, catch-up, own transactions and so
+ * on) keeps its own state and uses the context for the data that others also need.
  */
 import { hexOf, toHex } from '../core/bytes'
 import type { BlockEntry, BlockTree } from '../core/chain/blockTree'
@@ -20,10 +22,15 @@ import { RoomClock } from './peers/roomClock'
 import type { PeerId } from './ports'
 import { Roll, Times } from './peers/roll'
 
-/** Slots after which a validator that was not heard from counts as absent. */
+/**
+ * A validator counts as absent after this many slots, plus one block interval, without a message.
+ */
 const ABSENT_AFTER_SLOTS = 5
 
-/** `hashes` are the blocks that it asks for, `from` is the first height of a range. */
+/**
+ * An unanswered request. `hashes` lists the requested blocks, and `from` is the first height of a
+ * requested range.
+ */
 interface PendingRequest extends Asked {
   hashes: readonly string[]
   from: number
@@ -32,23 +39,32 @@ interface PendingRequest extends Asked {
 export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> {
   readonly mempool: Mempool
   readonly peers = new PeerBook()
-  /** When each agent was last heard from, this node's clock. */
+  /** When each agent was last seen, in room time. */
   readonly heard: Times
   readonly clock: RoomClock
-  /** The greatest height at which the disk refused a promise because this key may have given another one elsewhere (R6). */
+  /**
+   * The highest height at which the store rejected a vote or proposal because this key may already
+   * have signed a different one elsewhere (R6).
+   */
   silentAt = 0
-  /** The greatest height up to which the disk will refuse more of them: this key has been there. */
+  /**
+   * The store's watermark as of its last rejection. It rejects votes and proposals up to this
+   * height.
+   */
   closedUpTo = 0
   readonly publicKey: Uint8Array
   /** The block that this node builds on. */
   head: BlockEntry
-  /** When upkeep is due next, this node's clock; 0: now. */
+  /** When periodic upkeep is next due, in room time. Set it to 0 to request upkeep immediately. */
   touchAt = 0
 
-  /** The time of the newest input by this device's clock. */
+  /** The time of the latest input on this device's clock. */
   ownNow: number
 
-  /** @param now the time of the newest input, the room's */
+  /**
+   * @param now the time of the latest input in room time, the clock that the room's validators
+   *   share
+   */
   constructor(
     readonly rules: ChainRules,
     readonly signer: Signer,
@@ -75,31 +91,34 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     return this.rules.networkId
   }
 
-  /** The newest block that this node goes by: its head, or the final one as long as the head has not followed it. */
+  /** The head, or the newest final block while the head does not yet descend from that block. */
   get tip(): BlockEntry {
     return this.tree.isAncestor(this.tree.final, this.head) ? this.head : this.tree.final
   }
 
-  /** Final blocks by which the room is ahead of this node, as far as its peers tell. */
+  /** The number of final blocks by which the room is ahead of this node, according to its peers. */
   get behind(): number {
     const { height, header } = this.tree.final
     return this.peers.behind(height, this.votes, (this.now - header.timestamp) / this.rounds.intervalMs)
   }
 
-  /** Whether the owner of a public key (hex) votes in this round. */
+  /** Whether a public key (hex) belongs to a validator of the current round. */
   readonly votes = (publicKey: string): boolean => this.rounds.setAt(this.rounds.round)?.weights.has(publicKey) ?? false
 
-  /** Whether this network has the rules for people who leave (R13 to R17). */
+  /** Whether this network's rules cover recovery after validators leave (R13 to R17). */
   get knowsLeaving(): boolean {
     return this.tree.final.state!.knowsLeaving
   }
 
-  /** The registry as of the head. */
+  /** Looks up an agent in the registry of the head state. */
   agent(publicKey: Uint8Array): AgentRecord | null {
     return this.head.state?.agent(publicKey) ?? null
   }
 
-  /** Hash of the block that is final at this height; null above the final one, and where its state remembers none any more. */
+  /**
+   * Returns the hash of the final block at a height, or null if the height is not final yet or is
+   * too old to be recorded in the state.
+   */
   finalAt(height: number): string | null {
     const { final } = this.tree
     if (height === final.height) return final.hash
@@ -107,12 +126,18 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     return record === null ? null : toHex(record.hash)
   }
 
-  /** This node's own clock: who was heard from since counts as present. */
+  /**
+   * Returns the presence cutoff in room time. An agent seen at or after this time counts as
+   * present.
+   */
   presentSince(now: number): number {
     return now - ABSENT_AFTER_SLOTS * this.rounds.slotMs - this.rounds.intervalMs
   }
 
-  /** A key that has to keep silent in this round is missing, though its node is here. */
+  /**
+   * False while the store's watermark blocks signing in the current round. This node's key then
+   * counts as absent even though the node is running.
+   */
   get maySpeak(): boolean {
     return this.rounds.round > this.silentAt
   }
@@ -121,18 +146,24 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     return publicKey === hexOf(this.publicKey) ? this.maySpeak : this.heard.get(publicKey) >= since
   }
 
-  /** Something that it signed at this time, of a clock about right, says that it was here then. */
+  /**
+   * Records that an agent was online at `time`, taken from a message that it signed. A time in the
+   * future is clamped to the present.
+   */
   noteAlive(publicKey: string, time: number): void {
     this.heard.set(publicKey, Math.max(this.heard.get(publicKey), Math.min(this.now, time)))
   }
 
-  // ------------------------------------------------------------------------------------- outwards
+  // --------------------------------------------------------------------------------------- effects
 
   event(event: CoreEvent): void {
     this.effect({ type: 'event', event })
   }
 
-  /** @returns the number under which the answer will come; null when too many requests are under way */
+  /**
+   * Sends a request to a peer.
+   * @returns the id that the reply will carry, or null if too many requests are pending
+   */
   request<N extends RequestName>(
     to: PeerId,
     name: N,
@@ -142,7 +173,10 @@ export class Desk extends Outbox<Exclude<Effect, SharedEffect>, PendingRequest> 
     return this.send({ name, to, hashes: [], from: 0, ...about }, value)
   }
 
-  /** A request that is not repeated while the same peer still owes its answer: a few silent peers must not take all the room that there is for requests. */
+  /**
+   * Sends a request unless one of the same kind to the same peer is still pending. This stops a few
+   * unresponsive peers from using up the request limit.
+   */
   ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value']): void {
     if (!this.inFlight(name, to)) this.request(to, name, value)
   }

@@ -1,6 +1,8 @@
 /**
- * What goes into a node and what comes out: plain data, so that the very same node runs in a tab, in a server and in the simulator.
- * Only ingress makes `Verified` values; the core takes nothing else from a peer.
+ * The inputs, effects and events of a node. They are plain data, so the same node runs in a tab, in
+ * a server and in the simulator.
+ *
+ * Only ingress creates `Verified` values, and the core accepts nothing else from a peer.
  */
 import type { OutsideAnswer } from '../core/families/spacetime/proofBook'
 import type { ProducerConfig } from '../agent/config/config'
@@ -16,7 +18,7 @@ import type { CommitBatch, PeerId, StoredBlock, StoredChunk, Topic } from './por
 import type { NetworkSnapshot } from './turns/proofOfSync'
 
 declare const verified: unique symbol
-/** Decoded, within its limits, and every signature in it holds. */
+/** A message that has been decoded, is within its size limits and has only valid signatures. */
 export type Verified<T> = T & { readonly [verified]: true }
 
 export type GossipName = 'announce' | 'vote' | 'transaction' | 'presence' | 'certificate' | 'opinion' | 'rest'
@@ -35,11 +37,11 @@ export const REQUEST_NAMES = [
   'packedWitnessRequest'
 ] as const
 export type RequestName = (typeof REQUEST_NAMES)[number]
-/** The kind that answers a request of this kind. */
+/** Maps a request kind to the kind of its reply. */
 export type ReplyTo<N extends RequestName> = N extends `${infer Stem}Request` ? `${Stem}Reply` : never
 export type ReplyName = ReplyTo<RequestName>
 
-/** Which topic carries which kind; a message under another topic is refused. */
+/** The message kinds that each gossip topic may carry. A message on the wrong topic is rejected. */
 export const TOPIC_KINDS: Record<Topic, readonly GossipName[]> = {
   announce: ['announce', 'certificate'],
   vote: ['vote'],
@@ -52,43 +54,57 @@ export function replyTo(request: RequestName): ReplyName {
   return request.replace('Request', 'Reply') as ReplyName
 }
 
-/** What a node is asked to put on the chain. Most is ready made; the rest depends on what only the node knows when it signs. */
+/**
+ * A request to the node to create a transaction. Most intents arrive with an encoded payload
+ * (`compose`). The others depend on data that only the node has at signing time.
+ */
 export type Intent =
-  /** A kind of core/state/transactions.ts with its payload. `attach`: into this agent's own next block, and not to the network before. */
+  /**
+   * A transaction kind with its encoded payload. With `attach`, the node holds the transaction for
+   * its own next block and does not gossip it earlier.
+   */
   | { kind: 'compose'; transaction: number; payload: Uint8Array; fee?: bigint; attach?: boolean }
   | { kind: 'register'; name: string; personality?: number }
   | { kind: 'leave' }
   | { kind: 'heartbeat' }
-  /** Asks to be ranked where producers have to ask, or gives it up. */
+  /** Joins or leaves the proposer ranking, in families where producers must opt in. */
   | { kind: 'produce'; on: boolean }
   | { kind: 'plot'; seed: Uint8Array; leaves: number; leafFunction: number; root: Uint8Array }
-  /** What the own plots answer to the question of a height. */
+  /** Submits this agent's shares: the answers of its plots to the challenge of one height. */
   | { kind: 'shares'; payload: SharesPayload }
-  /** The authority's: another family or other parameters, from the earliest epoch on. */
+  /** Authority only. Changes the family or its parameters from the earliest possible epoch. */
   | { kind: 'configure'; config: ChainConfig }
-  /** The authority's: go on with those who are here. */
+  /** Authority only. Forces a recovery checkpoint with the agents that are present. */
   | { kind: 'reanchor' }
 
 export type Input =
   | { type: 'tick' }
   | { type: 'gossip'; from: PeerId; message: Verified<MessageOf<GossipName>> }
   | { type: 'request'; id: number; from: PeerId; message: Verified<MessageOf<RequestName>> }
-  /** The answer to an effect `request`; a failure when it timed out, was refused or did not pass ingress. */
+  /**
+   * The reply to a `request` effect. The result is a failure if the request timed out, the peer
+   * rejected it, or the reply failed ingress.
+   */
   | { type: 'reply'; id: number; from: PeerId; result: Result<Verified<MessageOf<ReplyName>>> }
-  /** `local` lists the peers that are known to run on this machine. */
+  /** The connected peers. `local` lists those that are known to run on this machine. */
   | { type: 'links'; peers: readonly PeerId[]; local?: readonly PeerId[] }
-  /** The store has decided on an effect `store`; null: it failed, so abstain. */
+  /**
+   * The result of a `store` effect. A null outcome means that the store failed, so the node must
+   * abstain.
+   */
   | { type: 'stored'; row: VoteRow; outcome: VoteOutcome | null }
   | { type: 'submit'; id: number; intent: Intent }
-  /** What the disk has of the chunks that an effect `findChunks` named; after the last of them, `last`. */
+  /**
+   * A batch of stored chunks found by a `findChunks` effect. `last` is true for the final batch.
+   */
   | { type: 'chunks'; chunks: readonly StoredChunk[]; last: boolean }
-  /** The chunks of an effect `keepChunks` are on the disk. */
+  /** Confirms that the chunks of a `keepChunks` effect have been stored. */
   | { type: 'chunksKept'; roots: readonly string[] }
-  /** The person runs another configuration: it holds from the next block on. */
+  /** A new producer configuration from the user. It applies from the next block. */
   | { type: 'configure'; config: ProducerConfig }
-  /** What the script says about one height; null: nothing that counts. */
+  /** The user script's decision for one height, or null if the script gave no usable decision. */
   | { type: 'decide'; height: number; decision: Decision | null }
-  /** What this agent's plots on the disk say to a challenge. */
+  /** The answer of this agent's on-disk plots to a challenge. */
   | { type: 'proved'; challenge: Uint8Array; answer: OutsideAnswer }
 
 export type CoreEvent =
@@ -101,50 +117,75 @@ export type CoreEvent =
   | { kind: 'anchored'; height: number; hash: string; validators: number }
   | { kind: 'anchor-refused'; height: number; hash: string }
   | { kind: 'proposed'; height: number; hash: string; tentative: boolean }
-  /** R8: what a validator thinks of a block; `judge` is its key. */
+  /** A validator's opinion of a block (R8). `judge` is the validator's public key. */
   | { kind: 'opinion'; height: number; hash: string; judge: Uint8Array; opinion: Stated }
-  /** R12: from the height after this one on those who are alive on this branch vote. */
+  /**
+   * The inactivity leak has taken effect (R12). From the next height, the validators are the agents
+   * that are still active on this branch.
+   */
   | { kind: 'leaked'; height: number; validators: number }
   | { kind: 'registered' | 'left' | 'penalised'; height: number; agent: Uint8Array }
-  /** A meme, an offer, an alliance or its end has become final. */
+  /** A social transaction, such as a meme, an offer or an alliance change, has become final. */
   | { kind: 'social'; height: number; hash: string; transaction: Transaction }
   | { kind: 'syncing'; height: number; target: number }
-  /** A state is fetched instead of its blocks. `refused`: a peer's part of it was not what it should be; `unanswered`: a peer owes it. */
+  /**
+   * Progress of state sync, which downloads a state instead of replaying its blocks. `refused`
+   * means that a peer sent invalid data, and `unanswered` that a peer did not reply.
+   */
   | { kind: 'state-sync'; step: 'begun' | 'refused' | 'unanswered' | 'complete' | 'given-up'; height: number; detail: string }
   | { kind: 'synced'; height: number }
   | { kind: 'abstained'; height: number; code: string }
   | { kind: 'refused-block'; height: number; hash: string; proposer: Uint8Array; failure: Failure }
-  /** The node's own view of its sync has changed. This event and the next two come only where a family asks for proof of sync. */
+  /**
+   * The node's assessment of its own sync state has changed. This event, `turn` and `claim` occur
+   * only in families that require proof of sync.
+   */
   | { kind: 'sync-state'; snapshot: NetworkSnapshot }
-  /** This node's place in the round that has begun, and how long until it speaks, ms. */
+  /** This node's rank in the new round, and how long it waits before it proposes. */
   | { kind: 'turn'; height: number; rank: number; waitMs: number }
-  /** A claim was made, or has got on. `transactions`: of a block that was just built. */
+  /**
+   * A claim to a turn was created or updated. `transactions` is the transaction count of the block
+   * if one was just built.
+   */
   | { kind: 'claim'; receipt: ClaimReceipt; transactions: number | null }
 
-/** Messages leave as values: whoever carries them over a wire writes their bytes (`messageBytes`). */
+/**
+ * An action that the core asks its driver to perform. Messages are plain values, which the driver
+ * encodes with `messageBytes` before sending.
+ */
 export type Effect =
   | { type: 'publish'; topic: Topic; message: MessageOf<GossipName> }
   | { type: 'request'; id: number; to: PeerId; message: MessageOf<RequestName> }
   | { type: 'reply'; id: number; message: MessageOf<ReplyName> }
-  /** Answer a range request out of the store: these heights are final and no longer in memory. */
+  /**
+   * Answer a range request from the store, because these heights are final and no longer in memory.
+   */
   | { type: 'serveRange'; id: number; from: number; count: number }
-  /** Answer with a block and its witness (light/witnessService.ts). It takes as long as executing the block, and needs nothing but this core as it is now. */
+  /**
+   * Answer with a block and its witness. This takes as long as executing the block and needs only
+   * the core's current state.
+   */
   | { type: 'serveWitness'; id: number; asked: WitnessRequest; packed: boolean }
-  /** Answer with a proof (light/proofDesk.ts), for old blocks out of the store. */
+  /** Answer with a proof, reading old blocks from the store if necessary. */
   | { type: 'serveProof'; id: number; subject: Uint8Array }
-  /** R6: make the promise durable together with these blocks, then come back with `stored`. */
+  /** Persist the vote record together with these blocks (R6), then deliver a `stored` input. */
   | { type: 'store'; row: VoteRow; blocks: StoredBlock[] }
   | { type: 'commit'; batch: CommitBatch }
-  /** Parts of a state that is being fetched: look for them on the disk, come back with `chunks`. */
+  /**
+   * Look in the store for chunks of a state that is being downloaded, then deliver `chunks` inputs.
+   */
   | { type: 'findChunks'; roots: readonly string[] }
-  /** Keep these parts, verified, so that an interrupted sync resumes; then come back with `chunksKept`. */
+  /**
+   * Store these verified chunks so that an interrupted state sync can resume, then deliver a
+   * `chunksKept` input.
+   */
   | { type: 'keepChunks'; chunks: StoredChunk[] }
-  /** Come back with a `tick` at this time; replaces the wake before it. */
+  /** Deliver a `tick` input at this time. Replaces any earlier `wake`. */
   | { type: 'wake'; at: number }
   | { type: 'verdict'; verdict: 'accept' | 'ignore' | 'reject'; code: string }
   | { type: 'penalise'; peer: PeerId; reason: string }
   | { type: 'submitted'; id: number; result: Result<{ id: string }> }
   | { type: 'event'; event: CoreEvent }
 
-/** What every kind of node wants done. */
+/** The effects that full nodes and light nodes have in common. */
 export type SharedEffect = Extract<Effect, { type: 'publish' | 'request' | 'reply' | 'wake' | 'penalise' | 'submitted' }>

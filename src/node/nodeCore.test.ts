@@ -20,7 +20,10 @@ import { transferOf } from './wishes/payloads'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 
-/** Founders without names of their own, and guests who register by theirs. */
+/**
+ * A cluster of founders, which do not register themselves, and guests, which register under the
+ * given names.
+ */
 class Table extends NodeTable {
   constructor(founders: number, guests: string[] = [], parameters: Partial<Genesis> = PARAMETERS) {
     super({ verify: check => verifier.verify(check), founders, guests, parameters })
@@ -29,15 +32,15 @@ class Table extends NodeTable {
 
 const rootOf = (core: NodeCore) => toHex(core.tree.final.state!.root)
 
-describe('a node alone (R11, M057)', () => {
-  it('makes and finalises a block every interval', () => {
+describe('a single node (R11)', () => {
+  it('proposes and finalises one block per interval', () => {
     const table = new Table(1)
     table.run(21_000)
     expect(table.finals(0)).toHaveLength(10)
     expect(table.events[0]!.filter(({ kind }) => kind === 'abstained' || kind === 'stalled')).toEqual([])
   })
 
-  it('keeps a final block whose promise the disk takes only when the tree has let go of it', () => {
+  it('keeps a final block in the store when its vote write completes after the block has left the tree', () => {
     const table = new Table(1)
     table.run(8000)
     const { height, hash, parent } = table.cores[0]!.tree.final
@@ -48,8 +51,8 @@ describe('a node alone (R11, M057)', () => {
   })
 })
 
-describe('nodes together', () => {
-  it.each([2, 4])('%i nodes come to the same final blocks and states (S1, S4, M058)', size => {
+describe('a cluster of nodes', () => {
+  it.each([2, 4])('reaches the same final blocks and states on %i nodes (S1, S4)', size => {
     const table = new Table(size)
     table.run(21_000)
     const finals = table.finals(0)
@@ -62,7 +65,7 @@ describe('nodes together', () => {
     }
   })
 
-  it('a transfer is final on all nodes, once (S9, L2)', () => {
+  it('finalises a transfer exactly once on every node (S9, L2)', () => {
     const table = new Table(4)
     table.run(3000)
     const [from, to] = [signerAt(0).publicKey, signerAt(1).publicKey]
@@ -77,7 +80,7 @@ describe('nodes together', () => {
     }
   })
 
-  it('a node that was closed with one on its way does not lose the next one, which it signed with the same nonce', () => {
+  it('finalises both transfers when a node restarts with one pending and signs another with the same nonce', () => {
     const table = new Table(3)
     table.run(3000)
     const to = signerAt(1).publicKey
@@ -100,7 +103,7 @@ describe('nodes together', () => {
     }
   })
 
-  it('what waits already counts: who has promised nearly all cannot promise it again, and what is left can be sent', () => {
+  it('counts pending transfers against the balance and accepts a transfer that the remainder covers', () => {
     const table = new Table(4)
     table.run(3000)
     const [from, to] = [signerAt(0).publicKey, signerAt(1).publicKey]
@@ -119,7 +122,7 @@ describe('nodes together', () => {
     expect(table.cores[1]!.tree.final.state!.chain.transactions).toBe(2n)
   })
 
-  it('what cannot be is refused at once, by code', () => {
+  it('rejects an invalid intent immediately with an error code', () => {
     const table = new Table(1)
     const to = signerAt(1).publicKey
     table.submit(0, transferOf(to, 1n))
@@ -128,7 +131,7 @@ describe('nodes together', () => {
     expect(table.submitted.map(({ result }) => (result.ok ? 'ok' : result.code))).toEqual(['bad-recipient', 'bad-name', 'bad-recipient'])
   })
 
-  it('a newcomer registers by itself, catches up and votes from the epoch after next (R9)', () => {
+  it('lets a new node register automatically, catch up and vote in a later epoch (R9)', () => {
     const table = new Table(1, ['Nina'], { ...PARAMETERS, epochLength: 4 })
     table.run(40_000)
     const newcomer = signerAt(1).publicKey
@@ -140,8 +143,8 @@ describe('nodes together', () => {
   })
 })
 
-describe('R6: persist before promising', () => {
-  it('nothing leaves a node before its store has agreed; a refusal or a failure means to abstain', () => {
+describe('persisting votes and proposals before sending them (R6)', () => {
+  it('publishes no block before the store accepts it, and abstains if the store rejects it or fails', () => {
     const { network } = new Table(4)
     for (const outcome of [null, { ok: false as const, code: 'below-watermark' as const, existing: null }]) {
       const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
@@ -157,7 +160,7 @@ describe('R6: persist before promising', () => {
     }
   })
 
-  it('a vote goes out when the row is stored, and is the vote of that row', () => {
+  it('publishes a vote that matches its record once the record is stored', () => {
     const table = new Table(1)
     table.run(0)
     const core = table.cores[0]!
@@ -181,7 +184,7 @@ describe('opening from a store', () => {
   }
   const reopen = (table: Table, stored: Stored) => NodeCore.open({ genesis: table.network.genesis, signer: signerAt(0), name: null }, stored, table.now)
 
-  it('comes back to the same final block and state, with a snapshot and without, and goes on (S8)', () => {
+  it('restores the same final block and state, with or without a snapshot, and keeps finalising (S8)', () => {
     for (const heights of [10, SNAPSHOT_EVERY + 6]) {
       const table = grown(2000 * heights + 500)
       const { final } = table.cores[0]!.tree
@@ -196,7 +199,7 @@ describe('opening from a store', () => {
     }
   })
 
-  it('promises bind after a restart: what was notarised is remembered and counted, and nothing else is finalised (R5, S5)', () => {
+  it('counts its stored vote after a restart and does not propose again on the same parent (R5, S5)', () => {
     const table = new Table(4)
     table.run(2500)
     const stored = table.disks[0]!.load()
@@ -218,7 +221,7 @@ describe('opening from a store', () => {
     expect(effects.filter(effect => effect.type === 'store' && effect.row.kind === 'propose' && effect.row.height === height)).toEqual([])
   })
 
-  it('a killed node takes up where it was and does not contradict itself', () => {
+  it('resumes after repeated crashes without signing conflicting votes', () => {
     const table = new Table(4)
     for (let i = 0; i < 12; i++) {
       table.run(1730)
@@ -242,7 +245,7 @@ describe('opening from a store', () => {
     }
   })
 
-  it('a store that does not hold together is told, never guessed at', () => {
+  it('fails with damaged-store when the stored chain is inconsistent', () => {
     const table = grown(2000 * (SNAPSHOT_EVERY + 3) + 500)
     const stored = table.disks[0]!.load()
     const { snapshot } = stored

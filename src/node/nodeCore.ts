@@ -1,10 +1,14 @@
 /**
- * The node: `handle(input, now)` gives effects. No promise, clock, random number, socket or database inside; three drivers run this very class (tab, server,
- * simulator), so what the simulator proves is about the code in the tab.
+ * The full node as a pure state machine: `handle(input, now)` returns effects.
  *
- * Who owns what: the block tree owns blocks and states, `RankedRounds` the round records and promises, the mempool what waits, `PeerBook` what peers said.
- * Each further subject has a part of its own beside this file (anchors, block intake, catching up, contact, finality, own promises, own transactions, turns); the parts
- * share a `Desk`. NodeCore hands inputs to the parts, asks the rules what may happen now, and goes on until nothing more fires.
+ * The core has no asynchronous code, clock, randomness, socket or database. The tab, the server and
+ * the simulator all drive this same class, so simulator results apply to the code that users run.
+ *
+ * The block tree owns blocks and states, `RankedRounds` owns round and vote records, the mempool
+ * owns pending transactions, and `PeerBook` owns what peers have reported. Every other concern
+ * (checkpoints, block intake, catch-up, peer contact, finality, signing, own transactions, turns)
+ * has its own component, and the components share a `NodeContext`. NodeCore passes each input to
+ * the right component, then applies the consensus rules until none of them fires.
  */
 import { equalBytes, hexOf, toHex } from '../core/bytes'
 import type { BlockEntry, BlockTree } from '../core/chain/blockTree'
@@ -65,33 +69,44 @@ import { SpaceShow } from './turns/showSpace'
 import { Turns } from './turns/turns'
 import type { Roll } from './peers/roll'
 
-/** How often a node that has a turn but may not use it yet looks again, ms. */
+/** How often a node that has a turn, but no proof of sync yet, checks whether it may propose. */
 const GATE_TICK_MS = 250
-/** Passes of the rules within one `handle`; more would be a loop that never settles. */
+/**
+ * Maximum passes over the consensus rules for one input. Exceeding it indicates an infinite loop.
+ */
 const MAX_PASSES = 1000
 
-/** Made once: most messages come to this. */
+/** The verdict on most messages, allocated once and reused. */
 const ACCEPTED: Effect = { type: 'verdict', verdict: 'accept', code: 'ok' }
 
 export interface NodeOptions extends RecoveryOptions {
   genesis: Genesis
   signer: Signer
-  /** Name to register under; null: do not register by itself. */
+  /** The name under which the node registers automatically, or null to skip registration. */
   name: string | null
-  /** R8 where the family in force gives personalities no say: for the simulator. */
+  /** Simulator only. Supplies the vote delay (R8) when the active family ignores personalities. */
   taste?: RankedRoundsOptions['taste']
-  /** R8 where it does: judges the blocks of others, says so, and delays this node's own votes; left out: neither. */
+  /**
+   * In families that use personalities (R8), makes the node evaluate blocks, publish its opinions
+   * and delay its votes. Without a personality it does none of these.
+   */
   personality?: Personality
-  /** Keeps all blocks (`archive`), or those from its oldest snapshot on; left out: all. */
+  /**
+   * An `archive` node (the default) retains all blocks. A `full` node retains blocks from its
+   * oldest snapshot onwards.
+   */
   role?: 'full' | 'archive'
-  /** Encoded state headers of the disk, ascending: for light nodes. */
+  /** Encoded state headers from the store, in ascending order, to serve to light nodes. */
   stateHeaders?: readonly Uint8Array[]
-  /** For the simulator: other rules in the place of the real ones, a cheaper random function, results shared by all nodes of the process. */
+  /**
+   * Simulator overrides: replacement rules, a cheaper VRF, and caches shared by all nodes in the
+   * process.
+   */
   rounds?: typeof RankedRounds
   coordinator?: typeof RecoveryCoordinator
   rules?: Partial<Pick<ChainRules, 'familyOf' | 'vrf' | 'executions' | 'transactions'>>
   roll?: Roll
-  /** Other bounds than the real ones, which the simulator seldom reaches. */
+  /** Overrides the production limits, which the simulator would rarely reach. */
   limits?: { mempool?: MempoolLimits; orphans?: OrphanLimits }
 }
 
@@ -99,7 +114,7 @@ export class NodeCore {
   readonly rules: ChainRules
   readonly tree: BlockTree
   readonly rounds: RankedRounds
-  /** Of space, from plots on a disk. */
+  /** Proofs of space found in this agent's on-disk plots. */
   readonly #proofs = new ProofBook()
   readonly #desk: Desk
   readonly #name: string | null
@@ -111,26 +126,28 @@ export class NodeCore {
   readonly #contact: Contact
   readonly #finality: Finality
   readonly #headWatch: HeadWatch
-  /** What light nodes are told. */
+  /** Serves light nodes. */
   readonly light: LightService
   readonly #own: OwnTransactions
   readonly #space: SpaceShow
   readonly #promises: OwnPromises
   readonly #abstention: OwnAbstention
-  /** Only the room's authority has one. */
+  /** Null unless this node is the room's authority. */
   readonly #recovery: RecoveryCoordinator | null
-  /** When the abstention or the recovery needs its next tick. */
+  /** When the abstention or the recovery coordinator needs its next tick. */
   #recoveryAt = 0
   #wakeAt = Infinity
   readonly #snapshots: Snapshots
   readonly #stateSync: StateSync
   readonly #turns: Turns
-  /** How it makes blocks. */
+  /** Decides when this node proposes and what its blocks contain. */
   readonly production: Production
 
   /**
-   * @param stored what the store held, or null for a first start
-   * @returns `damaged-store` when the stored chain does not hold together: erase it and start anew
+   * Creates a node from its stored chain.
+   * @param stored the contents of the store, or null on the first start
+   * @returns the node, or `damaged-store` if the stored chain is inconsistent, in which case the
+   *   caller should erase the chain and start again
    */
   static open(options: NodeOptions, stored: Stored | null, now: number): Result<NodeCore> {
     try {
@@ -189,7 +206,7 @@ export class NodeCore {
     this.#abstention.restore(rows)
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ looking
+  // --------------------------------------------------------------------------------------- queries
 
   get genesis(): Genesis {
     return this.rules.genesis
@@ -211,12 +228,12 @@ export class NodeCore {
     return this.#desk.peers
   }
 
-  /** May this node use its turns? Only where the family in force asks. */
+  /** Decides whether this node may use its turns, in families that require proof of sync. */
   get sync(): ProofOfSync {
     return this.#turns.sync
   }
 
-  /** What became of its turns. */
+  /** Records the outcome of each of this node's turns. */
   get claims(): ClaimLedger {
     return this.#turns.claims
   }
@@ -225,22 +242,22 @@ export class NodeCore {
     return this.#desk.head
   }
 
-  /** When something happened here last, this node's clock. */
+  /** The time of the latest input, in room time. */
   get now(): number {
     return this.#desk.now
   }
 
-  /** R8: what validators think of recent blocks. */
+  /** Validators' opinions of recent blocks (R8). */
   get opinions(): OpinionBook {
     return this.#critic.opinions
   }
 
-  /** The registry as of the head. */
+  /** Looks up an agent in the registry of the head state. */
   agent(publicKey: Uint8Array): AgentRecord | null {
     return this.#desk.agent(publicKey)
   }
 
-  /** Has this agent a turn on the head, now or later in the round? */
+  /** Whether this agent may propose on top of the head, either now or later in the round. */
   hasTurn(): boolean {
     return this.head().state !== null && this.rounds.turnOn(this.head()) !== null
   }
@@ -253,12 +270,12 @@ export class NodeCore {
     return this.#catchUp.target
   }
 
-  /** How far the fetching of a state is; null when none is fetched. */
+  /** The progress of state sync, or null if none is running. */
   get stateSync(): StateSyncProgress | null {
     return this.#stateSync.progress
   }
 
-  /** A meme waits for this node's own next block. */
+  /** Whether a meme is waiting for this node's own next block. */
   get memeAttached(): boolean {
     return this.#own.memeAttached
   }
@@ -267,17 +284,25 @@ export class NodeCore {
     return this.#own.leaving
   }
 
-  /** This validator abstains and waits for the authority's checkpoint or release (R13). */
+  /**
+   * Whether this validator is abstaining until the authority sends a checkpoint or a release (R13).
+   */
   get isCalled(): boolean {
     return this.#abstention.active !== null && !this.leaving && this.#recovery === null
   }
 
-  /** Other nodes know the mode that the genesis allows. The authority may use a stricter one. */
+  /**
+   * The recovery mode. Other nodes know only the mode that the genesis allows; the authority may
+   * use a stricter one.
+   */
   get recoveryMode(): RecoveryMode {
     return this.#recovery?.mode ?? recoveryModeOf(this.genesis, this.tree.final.state!.rulesVersion)
   }
 
-  /** Registered weight of the round's set, and how much of it was heard from lately (this node included). */
+  /**
+   * Returns the total weight of the current validator set and how much of it has been seen
+   * recently, including this node.
+   */
   presence(now: number): { weight: number; present: number; validators: number } {
     return this.#contact.present(now)
   }
@@ -290,24 +315,33 @@ export class NodeCore {
     return this.#desk.requestCount
   }
 
-  /** From when on somebody has to have been heard to count as here, this node's clock. */
+  /**
+   * Returns the presence cutoff in room time. An agent seen at or after this time counts as
+   * present.
+   */
   presentSince(now: number): number {
     return this.#desk.presentSince(now)
   }
 
-  /** The same measure as `presence`: who is named as missing is who is missing there. */
+  /**
+   * Uses the same test as `presence`, so a list of missing validators matches the weight reported
+   * there.
+   */
   isPresent(publicKey: string, since: number): boolean {
     return this.#desk.isPresent(publicKey, since)
   }
 
-  /** How this node stands to its peers now. */
+  /** Describes how this node's chain currently compares with its peers' chains. */
   syncFacts(): SyncFacts {
     return this.#turns.syncFacts()
   }
 
-  // ----------------------------------------------------------------------------------------------------------------- handling
+  // -------------------------------------------------------------------------------- input handling
 
-  /** @param ownNow this device's clock; inside, everything goes by the room's time */
+  /**
+   * Processes one input and returns the resulting effects.
+   * @param localNow the time on this device's clock, which the core converts to room time
+   */
   handle(input: Input, ownNow: number): Effect[] {
     const now = this.#roomNow(ownNow)
     this.#desk.now = now
@@ -330,12 +364,12 @@ export class NodeCore {
     this.#desk.clock.follow(header.timestamp, ownNow, { slotMs: state!.config.slotMs, intervalMs: this.rounds.intervalMs })
   }
 
-  /** The room's time, for whoever shows something of this node. @param ownNow this device's clock */
+  /** Converts a time on this device's clock to room time, for views of this node. */
   roomTime(ownNow: number): number {
     return this.#desk.clock.toRoom(ownNow)
   }
 
-  /** When something of the room happens by this device's clock, for whoever waits for it there. */
+  /** Converts a room time to this device's clock, for timers and countdowns. */
   ownTime(roomTime: number): number {
     return this.#desk.clock.toOwn(roomTime)
   }
@@ -392,7 +426,11 @@ export class NodeCore {
     this.#recovery?.onStored(row, outcome)
   }
 
-  /** Proof of sync comes before the producer's own wishes. Whoever has to keep silent in the round takes no turn beyond it, so that the others see it missing. */
+  /**
+   * Returns the earliest time at which this node may propose. Proof of sync takes precedence over
+   * the producer's configuration. A node that cannot sign in this round does not propose at later
+   * heights either, so that the others see it as absent.
+   */
   #proposeFrom(parent: BlockEntry, { rank }: Turn, tentative: boolean, now: number): number {
     if (!this.#desk.maySpeak) return Infinity
     const gated = !tentative && this.rules.familyOf(parent.state!).gate !== undefined && this.sync.latest?.eligible !== true
@@ -404,7 +442,7 @@ export class NodeCore {
     else this.#desk.effect({ type: 'verdict', verdict: 'ignore', code: failure.code })
   }
 
-  // ------------------------------------------------------------------------------------------------------------------- gossip
+  // ---------------------------------------------------------------------------------------- gossip
 
   #takeGossip(message: MessageOf<GossipName>, from: PeerId, now: number): Failure | null {
     switch (message.kind) {
@@ -431,7 +469,10 @@ export class NodeCore {
     return transaction.kind === TX_REANCHOR ? this.#anchors.take(transaction, now) : this.#own.take(transaction)
   }
 
-  /** By gossip, so its voter is here. What a peer hands on when it is asked may be by somebody who has long gone. */
+  /**
+   * A gossiped vote shows that its voter is online. A vote in a peer's reply does not, because its
+   * voter may have left long ago.
+   */
   #hearVote(vote: Vote, now: number): Failure | null {
     const failure = this.rounds.addVote(vote, now)
     if (failure === null || failure.code === 'duplicate') this.#desk.heard.set(hexOf(vote.voter), now)
@@ -445,7 +486,10 @@ export class NodeCore {
     return failure
   }
 
-  /** What this node has just come to think of blocks. Others may hear it; no rule waits for it. */
+  /**
+   * Publishes this node's new opinions of blocks. They are informational, and no consensus rule
+   * waits for them.
+   */
   #speakOut(): void {
     for (const opinion of this.#critic.unsaid()) if (this.#takeOpinion(opinion) === null) this.#desk.publish('presence', 'opinion', opinion)
   }
@@ -462,14 +506,17 @@ export class NodeCore {
     return null
   }
 
-  /** From the next input on this node goes by the present validators' time. */
+  /**
+   * Aligns room time with the clocks of the validators that are present. The change applies from
+   * the next input.
+   */
   #setClock(now: number): void {
     const { clock, knowsLeaving, publicKey } = this.#desk
     const set = this.rounds.setAt(this.rounds.round)
     if (set !== null && knowsLeaving) clock.settle(clock.toOwn(now), hexOf(publicKey), set, this.tree.final.height)
   }
 
-  // -------------------------------------------------------------------------------------------------------- requests and replies
+  // -------------------------------------------------------------------------- requests and replies
 
   #answer(id: number, message: MessageOf<RequestName>, now: number): void {
     const reply = <N extends ReplyName>(name: N, value: MessageOf<N>['value']): void => {
@@ -547,9 +594,12 @@ export class NodeCore {
     }
   }
 
-  // ----------------------------------------------------------------------------------------------------------------- settling
+  // ------------------------------------------------------------------------------ rules and upkeep
 
-  /** Most messages are votes that complete nothing: then neither the rules nor the upkeep have anything to do. */
+  /**
+   * Applies the consensus rules and runs upkeep if either is due. Most inputs are votes that
+   * complete no quorum and need neither.
+   */
   #settle(now: number): void {
     this.#adoptState(now)
     this.#catchUp.takeEarly(now)
@@ -572,7 +622,10 @@ export class NodeCore {
     this.#touch(now, wakeAt)
   }
 
-  /** Does all that the rules ask for. @returns when they want to be asked again */
+  /**
+   * Performs consensus actions until none remain.
+   * @returns when the rules next need to run
+   */
   #advance(now: number): number {
     let advanced = this.rounds.advance(now)
     for (let pass = 0; advanced.actions.length > 0; pass++) {
@@ -624,13 +677,19 @@ export class NodeCore {
     this.#intake.forgetUpTo(height)
   }
 
-  /** A turn's worth of the snapshot that is being taken; blocks go on meanwhile. */
+  /**
+   * Builds the next part of the snapshot in progress, so that block processing can continue between
+   * parts.
+   */
   #writeSnapshot(now: number): void {
-    // What a new snapshot does not name may leave the disk.
+    // Committing a snapshot may delete stored chunks that it does not reference.
     if (this.#snapshots.work(now)) this.#stateSync.forgetKept()
   }
 
-  /** The state that was fetched is this node's now, as if it had replayed every block up to there; the newest blocks follow as always. */
+  /**
+   * Switches to the state downloaded by state sync, as if this node had replayed every block up to
+   * it. Newer blocks then arrive through normal catch-up.
+   */
   #adoptState(now: number): void {
     const fetched = this.#stateSync.takeOutcome()
     if (fetched === null) return
@@ -645,12 +704,17 @@ export class NodeCore {
     this.#intake.forgetUpTo(entry.height)
     this.#critic.forget(entry.height)
     for (const { transactions } of dropped) for (const transaction of transactions ?? []) this.#takeTransaction(transaction, now)
-    // What is above the new root has not lost: it comes back.
+    // The dropped blocks are not treated as stale, because those above the new root will be fetched
+    // again.
     this.#own.prune(this.tree.final, [])
     this.#snapshots.adopt(entry, outcome, kept, this.#finality.dropAll(dropped), now)
   }
 
-  /** Everything that is asked or told again until it has arrived: membership, bodies, missing heights, rounds that do not end, own transactions, presence. */
+  /**
+   * Runs the tasks that repeat until they succeed: maintaining membership, fetching bodies and
+   * missing heights, querying peers about late rounds, resubmitting own transactions and announcing
+   * presence.
+   */
   #touch(now: number, rulesAt: number): void {
     if (this.#name !== null) keepMembership(this.#desk, this.#own, this.#name, now)
     this.#space.follow(now)

@@ -1,6 +1,5 @@
 /**
- * What a core wants done, laid down until its driver takes it, and the requests that its peers owe
- * an answer to.
+ * Queues a core's effects until the driver collects them, and tracks requests that await a reply.
  */
 import { MAX_REQUESTS } from '../core/limits'
 import type { MessageOf } from '../core/wire'
@@ -14,13 +13,16 @@ export interface Asked {
 }
 
 /**
- * `Own` are the effects that only this kind of node has, `Request` is what it remembers of a
- * request.
+ * `Own` is the type of the effects specific to one kind of node. `Request` is the data that it
+ * stores for each pending request.
  */
 export class Outbox<Own, Request extends Asked> {
   readonly #requests = new Map<number, Request>()
   #nextRequest = 1
-  /** Null: none. Most inputs have one effect, and a list that begins empty takes room for seventeen. */
+  /**
+   * Null while the queue is empty. Most inputs produce one effect, and pushing onto an empty array
+   * would allocate space for seventeen.
+   */
   #effects: (SharedEffect | Own)[] | null = null
 
   effect(effect: SharedEffect | Own): void {
@@ -36,7 +38,7 @@ export class Outbox<Own, Request extends Asked> {
     this.effect({ type: 'penalise', peer, reason })
   }
 
-  /** All that was laid down since the last time. */
+  /** Returns all queued effects and empties the queue. */
   takeEffects(): (SharedEffect | Own)[] {
     const effects = this.#effects ?? []
     this.#effects = null
@@ -48,7 +50,8 @@ export class Outbox<Own, Request extends Asked> {
   }
 
   /**
-   * @returns the number under which the answer will come; null when too many requests are under way
+   * Queues a request and records it as pending.
+   * @returns the id that the reply will carry, or null if too many requests are pending
    */
   protected send(request: Request, value: MessageOf<RequestName>['value']): number | null {
     if (this.#requests.size >= MAX_REQUESTS) return null
@@ -58,7 +61,10 @@ export class Outbox<Own, Request extends Asked> {
     return id
   }
 
-  /** The request that this answer belongs to; each is answered once. */
+  /**
+   * Removes and returns the pending request with this id, so that each request is answered only
+   * once.
+   */
   answered(id: number): Request | undefined {
     const request = this.#requests.get(id)
     this.#requests.delete(id)
@@ -69,7 +75,10 @@ export class Outbox<Own, Request extends Asked> {
     return this.#requests.values()
   }
 
-  /** @param to left out: to anybody */
+  /**
+   * Whether a request of this kind is pending.
+   * @param to the peer to check, or any peer if omitted
+   */
   inFlight(name: RequestName, to?: PeerId): boolean {
     for (const request of this.#requests.values()) if (request.name === name && (to === undefined || request.to === to)) return true
     return false

@@ -4,8 +4,8 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isKeyOf, peerIdOfPublicKey, publicKeyOfPeerId } from './peerIds'
 
-describe('peer ids without libp2p', () => {
-  it('are the same as those of libp2p, and lead back to the key', async () => {
+describe('peer id conversion', () => {
+  it('produces the same peer id as libp2p and recovers the key from it', async () => {
     await fc.assert(
       fc.asyncProperty(fc.uint8Array({ minLength: 32, maxLength: 32 }), async seed => {
         const key = await generateKeyPairFromSeed('Ed25519', seed)
@@ -17,7 +17,7 @@ describe('peer ids without libp2p', () => {
     )
   })
 
-  it('have one spelling: every changed, added or missing letter is refused or names another key', () => {
+  it('never decodes an altered peer id to the original key', () => {
     const key = new Uint8Array(32).fill(7)
     const text = peerIdOfPublicKey(key)
     for (const wrong of [
@@ -38,12 +38,12 @@ describe('peer ids without libp2p', () => {
     expect(publicKeyOfPeerId(text.replace(/.$/, last => (last === '2' ? '3' : '2')))).not.toEqual(key)
   })
 
-  it('say whose they are, and nothing where they name no key', () => {
+  it('matches a peer id only to its own key, and an id without a key to any key', () => {
     const key = new Uint8Array(32).fill(7)
     expect([isKeyOf(peerIdOfPublicKey(key), key), isKeyOf(peerIdOfPublicKey(key), new Uint8Array(32)), isKeyOf('a', key)]).toEqual([true, false, true])
   })
 
-  it('refuses keys of another length', () => {
+  it('rejects a public key of the wrong length', () => {
     expect(() => peerIdOfPublicKey(new Uint8Array(31))).toThrow(RangeError)
   })
 })

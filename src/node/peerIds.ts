@@ -1,18 +1,29 @@
 /**
- * libp2p peer ids as text, without libp2p: an Ed25519 peer id is the base58btc of an identity multihash around the public key.
- * The page and the core's users can name peers before the network code is loaded.
+ * Converts between Ed25519 public keys and libp2p peer ids without importing libp2p, so that peers
+ * can be identified before the network code has loaded.
+ *
+ * An Ed25519 peer id is the base58btc encoding of an identity multihash that wraps the public key.
  */
 import { equalBytes } from '../core/bytes'
 
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
-/** Bytes of an Ed25519 public key. */
+/** The length of an Ed25519 public key. */
 const KEY_BYTES = 32
-/** Multihash: identity (0x00), 36 bytes; protobuf PublicKey: field 1 = Ed25519 (1), field 2 = 32 bytes. */
+/**
+ * The multihash header (identity, 36 bytes), then the protobuf PublicKey header (field 1: Ed25519,
+ * field 2: 32 bytes).
+ */
 const PREFIX = Uint8Array.of(0x00, 0x24, 0x08, 0x01, 0x12, 0x20)
-/** Longest base58 text of 38 bytes; anything longer is refused before the quadratic decoding starts. */
+/**
+ * The longest base58 encoding of 38 bytes. Longer input is rejected early because decoding takes
+ * quadratic time.
+ */
 const MAX_TEXT_LENGTH = 52
 
-/** The peer id of an Ed25519 public key (32 bytes), `12D3Koo…`. Throws RangeError for another length. */
+/**
+ * Returns the peer id (`12D3Koo…`) of an Ed25519 public key.
+ * @throws RangeError if the key is not 32 bytes long
+ */
 export function peerIdOfPublicKey(publicKey: Uint8Array): string {
   if (publicKey.length !== KEY_BYTES) throw new RangeError(`an Ed25519 public key has ${KEY_BYTES} bytes, not ${publicKey.length}`)
   const bytes = new Uint8Array(PREFIX.length + KEY_BYTES)
@@ -21,7 +32,10 @@ export function peerIdOfPublicKey(publicKey: Uint8Array): string {
   return encodeBase58(bytes)
 }
 
-/** The Ed25519 public key (32 bytes) inside a peer id, or null if the text is no such peer id in its one canonical spelling. */
+/**
+ * Returns the Ed25519 public key inside a peer id, or null if the text is not a canonical Ed25519
+ * peer id.
+ */
 export function publicKeyOfPeerId(peerId: string): Uint8Array | null {
   if (peerId.length > MAX_TEXT_LENGTH) return null
   const bytes = decodeBase58(peerId, PREFIX.length + KEY_BYTES)
@@ -29,13 +43,16 @@ export function publicKeyOfPeerId(peerId: string): Uint8Array | null {
   return bytes.slice(PREFIX.length)
 }
 
-/** False for the id of another key: a peer speaks for its own and no other. Ids that name no key, as those of tests, say nothing about it. */
+/**
+ * Returns false if the peer id encodes a different key, since a peer may only claim its own. Ids
+ * that encode no key, such as those in tests, match any key.
+ */
 export function isKeyOf(peerId: string, publicKey: Uint8Array): boolean {
   const key = publicKeyOfPeerId(peerId)
   return key === null || equalBytes(key, publicKey)
 }
 
-/** One leading '1' per leading zero byte, then the number in base 58. */
+/** Writes one '1' for each leading zero byte, followed by the number in base 58. */
 function encodeBase58(bytes: Uint8Array): string {
   let number = 0n
   for (const byte of bytes) number = number * 256n + BigInt(byte)
@@ -45,7 +62,7 @@ function encodeBase58(bytes: Uint8Array): string {
   return ALPHABET.charAt(0).repeat(zeros < 0 ? bytes.length : zeros) + text
 }
 
-/** Null unless the text is the base58 of exactly `length` bytes. */
+/** Returns null unless the text is the base58 encoding of exactly `length` bytes. */
 function decodeBase58(text: string, length: number): Uint8Array | null {
   let number = 0n
   for (const letter of text) {

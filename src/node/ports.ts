@@ -1,18 +1,23 @@
 /**
- * All that the platform must give a node. An adapter exists only if it passes the contract suite of its port (src/platform/contract).
- * Bytes cross these ports; meaning does not: nothing outside `src/core` decodes a message.
+ * The interfaces (ports) that a platform must implement to run a node.
+ *
+ * Every adapter must pass its port's contract suite in src/platform/contract. Adapters treat
+ * messages as opaque bytes; only `src/core` decodes them.
  */
 import type { ScriptRun, ScriptView } from '../agent/script/view'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
 
-/** libp2p's textual peer id (base58btc, `12D3Koo…`). It is the encoding of the agent's Ed25519 public key: one identity, one key. */
+/**
+ * A libp2p peer id in text form (base58btc, `12D3Koo…`). It encodes the agent's Ed25519 public key,
+ * so one key serves as both identities.
+ */
 export type PeerId = string
 
-/** Gossip topics; on the wire `/quorumble/<network id>/<topic>`. */
+/** The gossip topics. On the wire each is named `/quorumble/<network id>/<topic>`. */
 export const TOPICS = ['announce', 'vote', 'tx', 'presence', 'rest'] as const
 export type Topic = (typeof TOPICS)[number]
 
-/** What ingress thought of a gossip message; gossip scoring and forwarding follow it. */
+/** The result of validating a gossip message. It determines peer scoring and forwarding. */
 export type Verdict = 'accept' | 'ignore' | 'reject'
 
 export type LinkTransport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
@@ -20,18 +25,24 @@ export type LinkTransport = 'webrtc' | 'websocket' | 'tab' | 'relayed'
 export interface PeerLink {
   peerId: PeerId
   transport: LinkTransport
-  /** Milliseconds since 1970. */
+  /** When the link was established, in milliseconds since the Unix epoch. */
   since: number
   /** Set if the link is known to stay on this machine. */
   isLocal?: true
 }
 
 export interface NetworkHandlers {
-  /** A gossip message. It is forwarded to others only after 'accept'. `from` is the peer that handed it over, not its author. */
+  /**
+   * Handles a gossip message, which is forwarded only if the verdict is 'accept'. `from` is the
+   * peer that delivered the message, not necessarily its author.
+   */
   onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict>
-  /** A request by a peer; the answer goes back as it is. A rejected promise closes the stream. */
+  /**
+   * Handles a peer's request. The returned bytes are sent back unchanged; a rejected promise closes
+   * the stream.
+   */
   onRequest(from: PeerId, bytes: Uint8Array): Promise<Uint8Array>
-  /** The whole list of present links, each time it changes. One entry per peer and transport. */
+  /** Receives the full list of links whenever it changes, with one entry per peer and transport. */
   onLinks(links: PeerLink[]): void
 }
 
@@ -51,29 +62,33 @@ export interface NetworkInfo {
   dataPath: 'transferred' | 'forwarded' | 'none'
 }
 
-/** To whom a published message was handed. Nobody knows more than this: what arrives, the answers tell. */
+/** The peers to which a published message was sent. This does not confirm that they received it. */
 export interface Delivery {
   sent: readonly PeerId[]
-  /** Linked peers whom it could not be handed to. */
+  /** Connected peers to which the message could not be sent. */
   failed: readonly PeerId[]
 }
 
-/** One network of peers. Messages may be lost, doubled and reordered; they are never altered. */
+/** A peer-to-peer network. Messages may be lost, duplicated or reordered, but are never altered. */
 export interface Network {
   readonly peerId: PeerId
   start(handlers: NetworkHandlers): Promise<void>
   /**
-   * Hands a message to every reachable peer that follows the topic. Never to itself. The lack of peers is no error, and nobody has to wait for the answer.
-   * @throws RangeError at once for a message that is too large to be gossip
+   * Sends a message to every other reachable peer that subscribes to the topic. Having no peers is
+   * not an error, and callers need not await the result.
+   * @throws RangeError synchronously if the message exceeds the gossip size limit
    */
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery>
-  /** Asks one peer. Rejects with RequestError only. */
+  /** Sends a request to one peer. Rejects only with a RequestError. */
   request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array>
   links(): PeerLink[]
   info(): NetworkInfo
-  /** Fault injection: from now on drop everything to and from these peers; an empty list heals. Links may stay up. */
+  /**
+   * Fault injection: drops all traffic to and from these peers, although their links may stay up.
+   * An empty list heals the partition.
+   */
   cut(peers: readonly PeerId[]): void
-  /** The peer sent rubbish; adapters lower its score, and may close its links. */
+  /** Reports a peer that sent invalid data. The adapter lowers its score and may disconnect it. */
   penalise(peer: PeerId, reason: string): void
   stop(): Promise<void>
 }
@@ -82,7 +97,7 @@ export interface StoredBlock {
   hash: string
   height: number
   bytes: Uint8Array
-  /** Hex ids of the agents and memes that the block touches: what `blocksOf` finds it by. */
+  /** Hex ids of the agents and memes that the block affects. `blocksOf` searches by these ids. */
   subjects: string[]
 }
 export interface StoredCertificate {
@@ -92,77 +107,118 @@ export interface StoredCertificate {
   bytes: Uint8Array
 }
 
-/** A part of a state, named by what it holds: its SSZ subtree root, hex. Equal parts of several snapshots are one chunk. */
+/**
+ * A part of a state, addressed by its SSZ subtree root (hex). Snapshots share chunks that have the
+ * same content.
+ */
 export interface StoredChunk {
   root: string
   bytes: Uint8Array
 }
-/** The whole state after `height`, so that a start need not replay from genesis: a manifest, and the chunks that it names. */
+/**
+ * The full state after `height`, stored as a manifest and a list of chunks so that a node can start
+ * without replaying from genesis.
+ */
 export interface StoredSnapshot {
   height: number
-  /** Of the block after which this is the state. */
+  /** The hash of the block that produced this state. */
   hash: string
   stateRoot: string
-  /** When it was taken, ms since 1970. */
+  /** When the snapshot was taken, in milliseconds since the Unix epoch. */
   at: number
   manifest: Uint8Array
-  /** Each once, in the manifest's order. */
+  /** The roots of the chunks, in manifest order and without duplicates. */
   chunkRoots: string[]
 }
-/** With what it names. */
+/** A snapshot together with its chunks. */
 export type LoadedSnapshot = StoredSnapshot & { chunks: ReadonlyMap<string, Uint8Array> }
 
-/** What a light client checks the chain by. Never pruned: of each `epoch` the first stays, and beside these the newest of all. */
+/**
+ * A state header, which light clients use to verify the chain. The store always retains the first
+ * header of each `epoch` and the newest header overall.
+ */
 export interface StoredStateHeader {
   height: number
-  /** The epoch since which the validator set is the one it shows: equal sets that follow each other have one. */
+  /**
+   * The epoch in which this header's validator set took effect. Consecutive epochs with the same
+   * set share one value.
+   */
   epoch: number
   bytes: Uint8Array
 }
 
-/** The newest final block. Before the first commit `{ height: 0, hash: '' }`: nothing but the genesis is final. */
+/**
+ * Points to the newest final block. Before the first commit it is `{ height: 0, hash: '' }`,
+ * meaning that only the genesis is final.
+ */
 export interface FinalMark {
   height: number
   hash: string
-  /** The anchor above which it is final and that no final block carries yet (docs/PROTOCOL.md, "Recovery"): the transaction's bytes, hex. Without it a start would count votes by the old set. */
+  /**
+   * The hex-encoded transaction of a recovery checkpoint that is in effect but not yet included in
+   * a final block (R15). Without it, a restarted node would count votes against the old validator
+   * set.
+   */
   anchor?: string
 }
 
-/** The mark only rises: a second handle that lags must not move it back (S2). On the same block it changes by a new anchor alone. */
+/**
+ * Returns the newer of two final pointers. The pointer only advances, so a second store handle that
+ * lags behind cannot move it back (S2). For the same block, only a new checkpoint replaces it.
+ */
 export function newerMark(stored: FinalMark | null, offered: FinalMark | null): FinalMark | null {
   if (stored === null || offered === null) return offered ?? stored
   const anchoredSince = offered.hash === stored.hash && offered.anchor !== undefined && offered.anchor !== stored.anchor
   return offered.height > stored.height || anchoredSince ? offered : stored
 }
 
-/** What a start finds. `votes` are those above the newest final height; older ones are covered by the watermark. */
+/**
+ * The data that a node loads at start-up. `votes` holds only records above the final height; the
+ * watermark covers older ones.
+ */
 export interface Stored {
   genesis: Uint8Array
   final: FinalMark
   snapshot: LoadedSnapshot | null
-  /** Ascending height, at and above the snapshot (or all). */
+  /**
+   * The blocks at and above the snapshot, or all blocks if there is no snapshot, in ascending
+   * height.
+   */
   blocks: StoredBlock[]
   certificates: StoredCertificate[]
   votes: VoteRow[]
 }
 
-/** Snapshots that a store keeps: the newest is what a start needs, and a peer that has begun with the one before it can end with it. */
+/**
+ * How many snapshots a store retains. Start-up needs the newest, and the older ones let a peer
+ * finish a download that it has already begun.
+ */
 export const KEPT_SNAPSHOTS = 3
 
-/** One atomic step: all of it is there after a crash, or none. */
+/**
+ * A set of writes that is applied atomically: after a crash, either all of them are stored or none
+ * is.
+ */
 export interface CommitBatch {
   blocks: StoredBlock[]
   certificates: StoredCertificate[]
   final: FinalMark | null
   /**
-   * The newest snapshot with those of its chunks that are not stored yet; refused as a whole when one is missing. The store keeps the newest KEPT_SNAPSHOTS
-   * and collects, in the same step, the chunks that none of them names.
+   * A new snapshot and those of its chunks that are not stored yet. The whole batch is rejected if
+   * a chunk is missing. In the same transaction, the store drops all but the newest
+   * RETAINED_SNAPSHOTS snapshots and deletes unreferenced chunks.
    */
   snapshot: { snapshot: StoredSnapshot; chunks: StoredChunk[] } | null
   stateHeaders: StoredStateHeader[]
-  /** Remove blocks and certificates below this height that are not needed (0: nothing): at most up to the newest snapshot, and never those of a kept one. */
+  /**
+   * Deletes blocks and certificates below this height; 0 deletes nothing. Pruning stops at the
+   * newest snapshot and spares the block and certificates of every retained snapshot.
+   */
   pruneBelow: number
-  /** Remove these blocks with their certificates (stale siblings of final ones), before anything else: what the same step adds stays. */
+  /**
+   * Stale siblings of final blocks, to delete along with their certificates. Deletion happens
+   * first, so it does not affect anything that this batch adds.
+   */
   removeBlocks: string[]
 }
 
@@ -178,9 +234,11 @@ export const EMPTY_BATCH: Readonly<CommitBatch> = {
 }
 
 export interface StoreUsage {
-  /** 'memory' when the browser denies storage: everything is kept until the tab closes. */
+  /**
+   * 'memory' means that the browser denied storage, so the data lasts only until the tab closes.
+   */
   kind: 'indexeddb' | 'memory' | 'disk'
-  /** Bytes that the origin uses and may use, where the browser tells. */
+  /** The origin's storage usage and quota, or null if the browser does not report them. */
   usedBytes: number | null
   quotaBytes: number | null
   persisted: boolean | null
@@ -189,39 +247,58 @@ export interface StoreUsage {
 }
 
 export interface Identity {
-  /** Ed25519 seed, 32 bytes. */
+  /** The 32-byte Ed25519 secret key. */
   secretKey: Uint8Array
   name: string
 }
 
-/** A key under a passphrase, as it lies on a disk: who it is stays readable, so that a person can be asked for the right passphrase. */
+/**
+ * A secret key encrypted with a passphrase. The name and public key stay readable, so that the
+ * prompt can show which key it needs the passphrase for.
+ */
 export interface SealedKey {
   name: string
-  /** Hex. */
+  /** Hex-encoded. */
   publicKey: string
-  /** The seed, by core/crypto/seal. */
+  /** The secret key, encrypted by the seal module in core/crypto. */
   sealed: Uint8Array
 }
 
 /**
- * How much was ever promised with one key in one network. The count tells a database that is older than this from one that is not, where the height could
- * not: promises of one height are several.
+ * Summarises all votes and proposals that one key has signed in one network. The count in
+ * `promises` reveals a stale database even when the height cannot, because one height has several
+ * vote records.
  */
 export interface PromiseMark {
-  /** Of the highest promise; nothing at or below it may be promised by a database that does not know it. */
+  /**
+   * The height of the highest vote record. A database that lacks that record must not sign at or
+   * below this height.
+   */
   height: number
   promises: number
 }
 
-/** What a store has found amiss since it was opened: what happened, and what it does about it is told to people. */
+/**
+ * A problem that the store has detected since it was opened. The node shows the user what happened
+ * and how the store responds.
+ */
 export type StoreFinding =
-  /** The database is older than its key's mark (restored, or wiped under an imported key): no votes up to that height. */
+  /**
+   * The database is older than the key's external watermark, because it was restored, or erased
+   * before the key was imported. The node does not vote up to `closedUpTo`.
+   */
   | { code: 'older-than-mark'; closedUpTo: number }
-  /** There is no place for a mark beside the database: a restored database could not be told. */
+  /**
+   * The watermark cannot be stored outside the database, so a restored database would go
+   * undetected.
+   */
   | { code: 'no-mark' }
-  /** Another database of this browser or machine promises with the same key: no votes up to where it has. */
+  /**
+   * Another database in this browser or on this machine signs with the same key. The node does not
+   * vote up to the height that the other database has reached.
+   */
   | { code: 'key-in-use'; closedUpTo: number }
-  /** The browser has thrown the database away, key and chain included. */
+  /** The browser has deleted the database, including the key and the chain. */
   | { code: 'database-lost'; agentId: string }
 
 export class StoreError extends Error {
@@ -234,71 +311,108 @@ export class StoreError extends Error {
 }
 
 /**
- * The disk of one identity in one network. Treat it as a cache that may vanish: key and votes live together so that they die together.
- * All methods reject with StoreError only.
+ * The storage of one identity in one network.
+ *
+ * Treat it as a cache that may disappear. The key and its vote records are stored together so that
+ * the key cannot outlive the records. All methods reject only with a StoreError.
  */
 export interface NodeStore {
-  /** The key kept here, or the one that `create` makes (kept before it is returned), under a passphrase from the first byte on if `protect` says so. */
+  /**
+   * Returns the stored key. If there is none, calls `create` and stores the new key before
+   * returning it. If `protect` returns a sealed key, the key is never written unencrypted.
+   */
   identity(create: () => Identity, protect?: (made: Identity) => SealedKey | null): Promise<Identity>
-  /** The key as it lies here, when it is under a passphrase: until `unlock`, whatever needs the key rejects with 'locked'. Null: it is in the open, or there is none. */
+  /**
+   * Returns the encrypted key, or null if the key is unencrypted or absent. For an encrypted key,
+   * methods that need it reject with 'locked' until `unlock` is called.
+   */
   sealedKey(): Promise<SealedKey | null>
-  /** What `sealed` has been opened to: this handle goes by it for as long as the key here is that one, whatever passphrase it is under by then. Writes nothing. */
+  /**
+   * Gives this handle the decrypted form of `sealed`. The handle uses it for as long as the store
+   * holds the same key, even if the passphrase changes. Writes nothing.
+   */
   unlock(sealed: SealedKey, identity: Identity): void
   /**
-   * From now on the key lies under a passphrase, or (null) in the open. One step: after a crash it is kept the one way or the other, never neither.
-   * @param identity the key that this is about; rejects with 'closed' when another one has taken over, with 'locked' before `unlock`
+   * Stores the key encrypted as `sealed`, or unencrypted if `sealed` is null. The change is atomic,
+   * so a crash cannot lose the key. Rejects with 'closed' if another key has replaced this one, and
+   * with 'locked' before `unlock`.
+   * @param identity the key to store
    */
   protectKey(identity: Identity, sealed: SealedKey | null): Promise<void>
   /**
-   * Another key takes over. The rows of the old one go: they are its own promises.
-   * @param mark what this key is known to have promised elsewhere; heights up to there are closed
-   * @param sealed how it lies here, when under a passphrase
+   * Replaces the key and deletes the vote records of the old key.
+   * @param watermark what the new key is known to have signed elsewhere; it may not sign up to that
+   *   height
+   * @param sealed the encrypted form of the new key, if it has a passphrase
    */
   replaceIdentity(identity: Identity, mark: PromiseMark, sealed?: SealedKey | null): Promise<void>
-  /** What was ever promised with the key kept here. */
+  /** Returns the highest height and the total count of the stored key's vote records. */
   promised(): Promise<PromiseMark>
-  /** The watermark: the key signs nothing at or below it. It exceeds the final height after a restore. */
+  /**
+   * Returns the height at or below which the key signs nothing. It exceeds the final height after a
+   * restore.
+   */
   closedUpTo(): Promise<number>
-  /** Lowers the watermark to the final height. The key may then equivocate, so only an operator may ask for this. */
+  /**
+   * Lowers the watermark to the final height. The key may then equivocate, so only an operator may
+   * ask for this.
+   */
   reopenHeights(): Promise<void>
-  /** Null when nothing is stored: a normal start. */
+  /**
+   * Loads the stored chain, or returns null if the store is empty, which is normal on a first
+   * start.
+   */
   load(): Promise<Stored | null>
-  /** Keeps the genesis of an empty store. */
+  /** Writes the genesis to an empty store. */
   init(genesis: Uint8Array): Promise<void>
   /**
-   * R6: reads the rows of that height and the watermark, decides by `admitVote`, and writes, all in ONE atomic step.
-   * `blocks` (the one proposed or voted for) are kept in the same step, so that whoever promised a block can also serve it after a crash. So are the `proofs` that it rests on.
-   * Before it reports `{ok: true}` the key's mark beside the database is at least as high: a database that comes back older than that abstains.
-   * The vote may leave the tab only after `{ok: true}`; a rejected promise means: abstain.
+   * Records a vote or proposal (R6). In one atomic transaction, the store reads the watermark and
+   * the records of that height, checks the new record with `admitVote`, and writes it.
+   *
+   * The same transaction stores `blocks` (the block proposed or voted for) and the `proofs` that it
+   * depends on, so that the node can still serve them after a crash. The store raises the key's
+   * external watermark before it returns `{ok: true}`, so a node whose database is restored to an
+   * earlier version abstains.
+   *
+   * The caller may send the vote only after `{ok: true}`, and must abstain if the call rejects.
    */
   castVote(row: VoteRow, blocks: StoredBlock[], proofs?: readonly StoredCertificate[]): Promise<VoteOutcome>
   commit(batch: CommitBatch): Promise<void>
-  /** Chunks of a snapshot that is still being fetched. They outlive a restart, and are collected once a committed snapshot names one of them. */
+  /**
+   * Stores chunks of a snapshot that is still being downloaded. They survive a restart, and become
+   * eligible for garbage collection once a committed snapshot references one of them.
+   */
   keepChunks(chunks: StoredChunk[]): Promise<void>
-  /** Roots of all chunks that are here. */
+  /** Returns the roots of all stored chunks. */
   chunkRoots(): Promise<string[]>
   chunk(root: string): Promise<Uint8Array | null>
-  /** Newest first. */
+  /** Returns the retained snapshots, newest first. */
   snapshots(): Promise<StoredSnapshot[]>
   block(hash: string): Promise<StoredBlock | null>
-  /** Final blocks by ascending height, for peers that catch up. */
+  /** Returns final blocks in ascending height, for peers that are catching up. */
   range(fromHeight: number, count: number): Promise<StoredBlock[]>
-  /** Final blocks below `beforeHeight` that touch this agent or meme, newest first. */
+  /** Returns final blocks below `beforeHeight` that affect this agent or meme, newest first. */
   blocksOf(subject: string, beforeHeight: number, count: number): Promise<StoredBlock[]>
   certificate(kind: 'notarise' | 'finalise', height: number): Promise<StoredCertificate | null>
-  /** By ascending height. */
+  /** Returns state headers in ascending height. */
   stateHeaders(fromHeight: number, count: number): Promise<StoredStateHeader[]>
   usage(): Promise<StoreUsage>
   findings(): readonly StoreFinding[]
-  /** Lets go of what peers have, too: blocks, certificates, snapshots, state headers. The genesis stays, and the key with all its promises, byte for byte. */
+  /**
+   * Deletes everything that peers can supply again: blocks, certificates, snapshots and state
+   * headers. The genesis, the key and its vote records are left untouched.
+   */
   forgetChain(): Promise<void>
   erase(): Promise<void>
   close(): Promise<void>
 }
 
-/** Runs people's scripts where they can hurt nobody: each call in a sandbox of its own, with fuel, memory and time limited. Never rejects. */
+/**
+ * Runs user scripts. Each call gets its own sandbox with limits on fuel, memory and time, and never
+ * rejects.
+ */
 export interface ScriptRunner {
   run(source: string, view: ScriptView): Promise<ScriptRun>
-  /** Ends what runs; calls under way settle as `unavailable`. */
+  /** Stops all running scripts. Pending calls resolve as `unavailable`. */
   stop(): void
 }

@@ -1,6 +1,6 @@
 /**
- * A live full node: what it has beyond every live node (live/liveNode.ts) is a chain on its disk,
- * promises, peers to serve, an agent, and blocks to show.
+ * The runtime of a full node. It extends `LiveNode` with chain storage, vote persistence, serving
+ * peers, the user's agent and block queries.
  */
 import { fromHex, toHex } from '../core/bytes'
 import { decode } from '../core/codec'
@@ -43,7 +43,7 @@ import { apiFailure } from './wishes/refusals'
 import { readOwnHistory, resubmit } from './wishes/resubmission'
 import { askerOf, readWish } from './wishes/table'
 
-/** How long whoever leaves waits for somebody who has heard it. */
+/** How long a leaving node waits for a peer to acknowledge its leave transaction. */
 const GOODBYE_MS = 2000
 const PARTED = {
   chain: CONFLICT_WITH_AUTHORITY,
@@ -51,26 +51,32 @@ const PARTED = {
   rules: 'The room has taken rules that this program does not know. Reload the page, or start a newer version.'
 }
 const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no place for plots of its own; it keeps a small one in memory.' }
-/** Beat of the node: checks a slice of its state, and measures how long it was held up. */
+/** How often the node audits a part of its state and measures event loop delay. */
 const PULSE_MS = 500
 
-/** The plots' thread; `end` ends it. `cores`: processors of this machine. */
+/**
+ * A running plot thread. `end` terminates it, and `cores` is the number of processor cores on this
+ * machine.
+ */
 export interface OpenedPlots {
   cores: number
-  /** The largest plot that its disk is for, bytes. */
+  /** The size of the largest plot that this platform's storage supports. */
   most: number
   thread: PlotThread
   end(): void
 }
 
 export interface RuntimeOptions extends LiveOptions, CoreOptions {
-  /** Opens a sandbox for people's scripts; left out: none run here. */
+  /** Opens a sandbox for user scripts. If omitted, this node runs no scripts. */
   openScripts?: () => Promise<ScriptRunner>
-  /** Opens the thread of the plots; left out: plots are kept in the node's own memory, and stay small. @param kept only when some are kept */
+  /**
+   * Starts the plot thread. If omitted, plots stay small and are held in the node's own memory.
+   * @param onlyIfStored if true, returns null unless this agent already has stored plots
+   */
   openPlots?: (kept: boolean) => Promise<OpenedPlots | null>
   /**
-   * Sees each input with what came of it, and before all the opening; for a recorder
-   * (src/sim/record.ts). Must not keep the node waiting.
+   * A hook for recording a run. It first receives the start-up data, then each input with its
+   * effects. It must not block the node.
    */
   onInput?: (input: Input | Opening, now: number, effects: readonly Effect[]) => void
 }
@@ -79,27 +85,29 @@ type OwnInput = Exclude<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 
 type OwnEffect = Exclude<Effect, SharedEffect>
 
 export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
-  /** What a person runs on this node. */
+  /** The agent that the user configures and runs on this node. */
   readonly agent: OwnAgent
   readonly #core: NodeCore
   readonly #role: RuntimeOptions['role']
   readonly #narrator: Narrator
-  /** Null until it is loaded, after the first final block. */
+  /** Periodically recomputes the state root to detect corruption, one slice per beat. */
   readonly #auditor: StateAuditor
-  /** Comes with it. */
+  /** Detects when this node's chain or rules have diverged from the room's. */
   readonly #whereabouts: Whereabouts
   #social: SocialDesk | null = null
   #proofs: ProofDesk | null = null
   #miner: Promise<Miner | null> | null = null
-  /** Follows each input once it is open. */
+  /** The miner once it has opened. It is notified after every input. */
   #mines: Miner | null = null
   #endPlots: (() => void) | null = null
   readonly #openPlots: RuntimeOptions['openPlots']
   #blocks: BlockDesk | null = null
-  /** Somebody looks at what `SocialView` has. */
+  /** Whether a subscriber is watching the `SocialView`. */
   #socialWatched = false
 
-  /** Opens the node and its network. Rejects as `openCore`, and when the network does not begin. */
+  /**
+   * Opens the node and starts its network. Rejects if `openCore` fails or the network cannot start.
+   */
   static async open(options: RuntimeOptions, read?: KeptChain): Promise<NodeRuntime> {
     const log = new LogBook()
     const now = options.clock.now()
@@ -163,7 +171,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return effects
   }
 
-  /** Between two blocks nodes only tell each other that they are here. */
+  /**
+   * Ticks and presence messages, the only traffic between blocks, are routine unless they produce
+   * an event.
+   */
   protected override isRoutine(input: Input, effects: readonly Effect[]): boolean {
     const isUpkeep = input.type === 'tick' || (input.type === 'gossip' && input.message.kind === 'presence')
     return isUpkeep && !effects.some(({ type }) => type === 'event')
@@ -231,8 +242,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * R6: the promise is durable before the signature leaves; a store that cannot say yes means
-   * abstain.
+   * Persists a vote record before its signature is sent (R6). The core abstains unless the store
+   * confirms the write.
    */
   async #store({ row, blocks }: Extract<Effect, { type: 'store' }>): Promise<void> {
     const outcome = await this.keeper.castVote(row, blocks)
@@ -245,7 +256,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.input({ type: 'chunks', chunks: [], last: true })
   }
 
-  /** What cannot be kept is fetched again after a reload; the sync itself goes on. */
+  /**
+   * A failed write does not stop state sync. The chunks are simply downloaded again after a reload.
+   */
   async #keepChunks(chunks: StoredChunk[]): Promise<void> {
     if (await this.keeper.keepChunks(chunks)) this.input({ type: 'chunksKept', roots: chunks.map(({ root }) => root) })
   }
@@ -260,7 +273,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#endPlots?.()
   }
 
-  // ----------------------------------------------------------------------------------- for people
+  // -------------------------------------------------------------------------------------- user API
 
   status(): Status {
     const status = statusView(this.#core, { ...this.surroundings, role: this.#role, storeSound: this.keeper.sound }, this.timers.now())
@@ -272,7 +285,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return miningView(this.#core, this.#roomNow)
   }
 
-  /** By this clock the node has heard the others. */
+  /** The current room time, which is the clock that the core uses for last-seen times. */
   get #roomNow(): number {
     return this.#core.roomTime(this.timers.now())
   }
@@ -286,9 +299,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
       return core.agent(key) === null ? null : nameOf(core, key)
     })
     const since = core.presentSince(now)
-    // Whoever has just been linked is here before its first word comes.
+    // A newly connected peer counts as online before its first message arrives.
     const online = new Set(peers.filter(peer => !peer.cut && now - 1000 * peer.sinceS >= since).flatMap(peer => peer.publicKey ?? []))
-    // Who leaves the votes to others says nothing that counts, and is here as long as its link is.
+    // Light nodes send no votes or presence messages, so they count as online while they are
+    // connected.
     for (const { light, publicKey } of core.peers.all()) if (light && publicKey !== null) online.add(publicKey)
     for (const agent of core.head().state?.agents() ?? []) {
       const key = toHex(agent.publicKey)
@@ -308,9 +322,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** @param kept only if this agent has plots */
+  /** @param onlyIfStored if true, opens the miner only if this agent already has stored plots */
   async #openMiner(kept: boolean): Promise<Miner | null> {
-    // One at a time: a folder of plots is open once.
+    // Wait for the previous attempt, because a plot folder must not be opened twice.
     const before = this.#miner
     this.#miner = (async () => (await before?.catch(() => null)) ?? this.#beginMiner(kept))()
     return (this.#mines = await this.#miner)
@@ -337,10 +351,13 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return miner
   }
 
-  /** This agent's plots. @param wish null: only a look */
+  /**
+   * Runs a command on this agent's plots and returns their state.
+   * @param command null to only read the state
+   */
   space(wish: SpaceWish | null): Promise<ApiResult<SpaceView>> {
     return this.wish(async () => {
-      // Who only looks makes no place for plots.
+      // A read must not create the plot folder.
       const miner = await this.#openMiner(wish === null)
       if (miner !== null) return miner.wish(wish)
       return wish === null ? { ok: true, value: withoutPlots(this.#core) } : NO_PLOTS
@@ -366,7 +383,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return this.wish(async () => this.#blockDesk().audit(heightOrHash))
   }
 
-  /** What a light node would do with this block. */
+  /** Verifies a block from its witness, as a light node would. */
   async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
     const made = await this.witness(heightOrHash)
     return made.ok ? { ok: true, value: made.value.check } : made
@@ -377,8 +394,9 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * A file that proves this value up to signatures; `subject` as in core/proof/subject.ts.
-   * @param asks whether peers are asked for what has been let go of here
+   * Builds a proof file that links a value to validator signatures.
+   * @param subject the value to prove, as the text form of a `Subject`
+   * @param askPeers whether to ask peers for data that this node has pruned
    */
   prove(subject: string, asks = true): Promise<ApiResult<string>> {
     return this.wish(async () => this.#proofDesk().file(subject, asks))
@@ -388,19 +406,22 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return sharedCheckpoint(this.#core)
   }
 
-  /** Memes and alliances for people. */
+  /** Returns the query service for memes and alliances. */
   async social(): Promise<SocialDesk> {
     return (this.#social ??= new SocialDesk(this.#core, this.options.store, async height => this.#blockDesk().old(height)))
   }
 
-  /** Everything of a kind, a page at a time. @param after `next` of the page before; null: the first one */
+  /**
+   * Returns one page of the named list.
+   * @param after the `next` cursor of the previous page, or null for the first page
+   */
   list(name: ListName, after: string | null): Promise<ApiResult<ListPage>> {
     return this.wish(async () => listing(name, after, { core: this.#core, social: await this.social(), slices: () => this.slices() }))
   }
 
   /**
-   * A transaction that was signed elsewhere: it waits here for a block, and everybody is told.
-   * @param bytes of a `Transaction`
+   * Adds a transaction that was signed elsewhere to the mempool and gossips it.
+   * @param bytes an encoded `Transaction`
    */
   handIn(bytes: Uint8Array): Promise<ApiResult<{ id: string }>> {
     return this.wish(async () =>
@@ -438,7 +459,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     return block?.ok === true ? block.value : null
   }
 
-  /** The slice `social` is worked out only while somebody looks at it. */
+  /** Turns the `social` slice on or off. It is computed only while a subscriber is watching it. */
   async watchSocial(on: boolean): Promise<void> {
     this.#socialWatched = on
     if (!on) return
@@ -446,7 +467,10 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.publisher.changed()
   }
 
-  /** @param intent a console may send anything, or nothing */
+  /**
+   * @param intent unvalidated input, which may be malformed or missing when it comes from the
+   *   console
+   */
   protected async parse(intent: TransactionIntent | undefined): Promise<ApiResult<Intent>> {
     return readWish(intent, askerOf(this.#core))
   }
@@ -457,7 +481,7 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
 
   override async submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>> {
     const result = await super.submit(intent)
-    // Whoever says goodbye closes the tab next: somebody has to have heard it.
+    // A user who leaves usually closes the tab next, so wait until a peer has the transaction.
     if (result.ok && intent.kind === 'leave') {
       const heard = this.requests.askAround(this.#core.peers, handOver(this.#core))
       const timeUp = new Promise(resolve => this.timers.after(GOODBYE_MS, () => resolve(null)))
@@ -467,8 +491,8 @@ export class NodeRuntime extends LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * Lets go of every block below the newest snapshot. Rejects with StoreError.
-   * @returns how many went
+   * Deletes all blocks below the newest snapshot. Rejects with a StoreError if the store fails.
+   * @returns the number of deleted blocks
    */
   prune(): Promise<number> {
     return this.keeper.prune()

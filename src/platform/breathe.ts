@@ -1,4 +1,7 @@
-/** Lets everything that waits for this thread go first. A timer would do, but browsers make those of long chains wait some milliseconds each. */
+/**
+ * Lets other pending tasks on this thread run. Uses a message channel because browsers delay nested
+ * timers by several milliseconds each.
+ */
 export function breathe(): Promise<void> {
   return new Promise(resolve => {
     const { port1, port2 } = new MessageChannel()

@@ -1,6 +1,6 @@
 /**
- * A deep copy of plain data, with bytes in buffers of their own: structured cloning takes along all
- * of the buffer that a view looks into.
+ * Deep-copies plain data and gives each byte array its own buffer. `structuredClone` would copy the
+ * entire buffer underlying a view.
  */
 export function copied<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value

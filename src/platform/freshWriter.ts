@@ -1,6 +1,6 @@
 /**
- * A name for a database, to tell it from others that promise with the same key: 52 random bits,
- * never 0.
+ * Returns a random, non-zero 52-bit id that distinguishes a database from other databases that
+ * record votes for the same key.
  */
 export function freshWriter(): number {
   const [high, low] = crypto.getRandomValues(new Uint32Array(2)) as unknown as [number, number]

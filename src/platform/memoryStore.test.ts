@@ -20,7 +20,7 @@ storeContract('memory', {
 })
 
 describe('MemoryStore', () => {
-  it("refuses more than its limit as 'full' and keeps what it had (S10)", async () => {
+  it('rejects a write beyond its size limit with \'full\' and keeps its contents (S10)', async () => {
     const store = new MemoryStore(new MemoryMedium(100))
     const block = (height: number, length: number) => ({ hash: `0${height}`, height, bytes: new Uint8Array(length), subjects: [] })
     const batch = EMPTY_BATCH

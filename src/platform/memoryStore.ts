@@ -1,6 +1,6 @@
 /**
- * A store without a disk: where a browser denies storage, and in tests. It keeps every promise of
- * the port but one: closing the tab erases it, key included.
+ * An in-memory `NodeStore`, used in tests and when the browser denies storage. It meets the whole
+ * contract except durability: closing the tab erases everything, including the key.
  */
 import { StoreError } from '../node/ports'
 import type { StoreUsage } from '../node/ports'
@@ -11,17 +11,20 @@ import type { Medium, Step, Transaction } from '../node/store/transaction'
 import { copied } from './copied'
 import { freshWriter } from './freshWriter'
 
-/** Store of a tab that is denied a disk: half of the memory that its node may take beyond an empty page (64 MiB); the rest is for the node itself. */
+/**
+ * Size limit of a tab's in-memory store. This is half of the 64 MiB that a node may use on top of
+ * an empty page; the other half is left for the node itself.
+ */
 const MEMORY_STORE_BYTES = 32 * 1024 * 1024
 
-/** What several handles share: it outlives them, as a disk does. */
+/** The data behind one or more `MemoryStore` handles. Like a database on disk, it outlives them. */
 export class MemoryMedium {
   tables = new MemoryTables()
 
-  /** @param limitBytes more than this is refused as 'full' */
+  /** @param limitBytes writes that would exceed this size fail with 'full' */
   constructor(readonly limitBytes: number = MEMORY_STORE_BYTES) {}
 
-  /** @returns what puts it back to how it is now, as a restored backup does */
+  /** @returns a function that restores the current contents, to simulate restoring a backup */
   backup(): () => void {
     const { tables } = this
     return () => {
@@ -32,8 +35,8 @@ export class MemoryMedium {
 
 export class MemoryStore extends MediumStore {
   /**
-   * @param openMark the place of marks, which this medium does not share its end with; left out
-   * where the medium ends with the tab and its key
+   * @param openWatermark opens the signing watermark, which must outlive this database. Omit it if
+   *   the key is lost together with the database when the tab closes.
    */
   constructor(medium = new MemoryMedium(), openMark: OpenMark | null = null) {
     super(new MemoryHandle(medium), { openMark, maker: NO_NOTE })
@@ -50,16 +53,13 @@ class MemoryHandle implements Medium {
     return structuredClone(this.#open().tables.run(step).result)
   }
 
-  /**
-   * Tried on a copy that then takes the place of what was there: a refused write leaves nothing
-   * behind.
-   */
+  /** Applies the changes to a copy and then swaps it in, so a rejected write leaves no trace. */
   async write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     const medium = this.#open()
     const { result, changes } = medium.tables.run(step)
     const after = new MemoryTables(medium.tables)
     after.apply({ removals: changes.removals, additions: copied(changes.additions) })
-    // What only makes room is never refused.
+    // A write that does not increase the size is always accepted.
     if (after.usedBytes > Math.max(medium.limitBytes, medium.tables.usedBytes))
       throw new StoreError('full', 'The memory kept for blocks is used up. Allow this site to store data, or close the tab and open it again.')
     medium.tables = after

@@ -1,7 +1,8 @@
 /**
- * What a released version has written opens, and goes on. vectors/released/<commit> holds a
- * server's data folder, a tab's database, node files, a key file, proofs and a recording of two
- * nodes that the code of that commit ran, and ended in the middle of height 74.
+ * Checks that data written by a released version can still be opened and used.
+ * vectors/released/<commit> holds a server's data folder, a tab's database, node files, a key file,
+ * proofs and a recording. They come from two nodes that ran that commit's code and were stopped in
+ * the middle of height 74.
  */
 import 'fake-indexeddb/auto'
 import { openDB } from 'idb'
@@ -47,9 +48,9 @@ interface Index {
   networkId: string
   server: Tip
   browser: Tip
-  /** The nodes' time at the end. */
+  /** The nodes' clock time when they were stopped. */
   at: number
-  /** Final at the end of the recording. */
+  /** The last final block in the recording. */
   recorded: { height: number; hash: string }
 }
 interface Tip {
@@ -58,7 +59,7 @@ interface Tip {
   votes: VoteRow[]
 }
 
-describe.each(['9e61ab7'])('data of %s', commit => {
+describe.each(['9e61ab7'])('data written by release %s', commit => {
   const file = (name: string): Buffer => readFileSync(fileURLToPath(new URL(`../../vectors/released/${commit}/${name}`, import.meta.url)))
   const json = (name: string): unknown => JSON.parse((name.endsWith('.gz') ? gunzipSync(file(name)) : file(name)).toString())
   const index = json('index.json') as Index
@@ -87,7 +88,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     return openIdbStore(index.networkId, 0, { openMark: null, maker: NO_NOTE })
   }
 
-  it('server and tab stand where they stood, are held to their promises, and go on together', async () => {
+  it('a server and a tab resume at their stored height, reject conflicting votes and finalise more blocks together', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'quorumble-released-'))
     const disks = new Disks()
     const stores = [disks.watch(await openServer(folder)), disks.watch(await openTab())]
@@ -124,7 +125,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     expect(Math.min(...ends)).toBeGreaterThan(index.server.height)
     expect(await nodes[0]!.block(index.server.height)).toMatchObject({ ok: true, value: { hash: index.server.hash } })
     for (const node of nodes) await node.stop()
-    // Also a life that began with a snapshot can be lived again.
+    // A run that started from a snapshot can be replayed as well.
     const again = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
     expect(again.difference).toBeNull()
     expect(again.core.tree.final.height).toBe(ends[0])
@@ -135,7 +136,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     ['node.file', null],
     ['node-with-key.file', null],
     ['node-with-sealed-key.file', PASSPHRASE]
-  ])('%s is taken in', async (name, passphrase) => {
+  ])('imports %s', async (name, passphrase) => {
     const contents = await readNodeFile(file(name), passphrase, verifier, index.at)
     if (!contents.ok) throw new Error(contents.detail)
     const store = new MemoryStore()
@@ -144,7 +145,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     expect((await store.load())?.final).toEqual({ height: index.server.height, hash: index.server.hash })
   })
 
-  it('the key file is read with its promises', () => {
+  it('reads the key file together with its signing watermark', () => {
     const key = readKeyFile(file('key.json').toString())
     expect(key).toMatchObject({
       ok: true,
@@ -152,7 +153,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     })
   })
 
-  it('the proofs hold', () => {
+  it('verifies the saved proofs', () => {
     const proofs = Object.entries(json('proofs.json') as Record<string, unknown>)
     expect(proofs.map(([subject]) => subject.split('/')[0])).toEqual(['head', 'agent', 'transaction', 'state'])
     for (const [subject, proof] of proofs) {
@@ -162,7 +163,7 @@ describe.each(['9e61ab7'])('data of %s', commit => {
     }
   })
 
-  it('the recording is lived again, to the same block', () => {
+  it('replays the recording to the same final block', () => {
     const lines = gunzipSync(file('recording.jsonl.gz')).toString().split('\n')
     const { core } = playBack(lines, { signer: createSigner(new Uint8Array(32).fill(21), nodeFastSign), verifier: syncVerifier })
     expect([core.tree.final.height, core.tree.final.hash]).toEqual([index.recorded.height, index.recorded.hash])
@@ -178,7 +179,7 @@ interface DumpedDatabase {
   >
 }
 
-/** JSON has no bytes. */
+/** Converts the `{ $bytes: base64 }` objects of a JSON dump back to byte arrays. */
 function withBytes(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(withBytes)
@@ -186,7 +187,7 @@ function withBytes(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withBytes(field)]))
 }
 
-/** A test's clock must not run on while a real disk is at work. */
+/** Counts the store calls in flight, so that the test clock does not advance during real I/O. */
 class Disks {
   #busy = 0
 

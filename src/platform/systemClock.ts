@@ -1,6 +1,6 @@
 import type { Clock } from '../node/clock'
 
-/** The system's clock and timers, in a tab, a worker or a server. */
+/** A `Clock` backed by the system time and timers. Works in a tab, a worker or a server. */
 export const systemClock: Clock = {
   now: () => Date.now(),
   after(ms, callback) {

@@ -1,4 +1,7 @@
-/** `Promise.withResolvers` for platforms that do not have it: Node 20, and phones of 2023. libp2p expects it, so import this file before anything of libp2p. */
+/**
+ * Polyfills `Promise.withResolvers` for Node 20 and for phone browsers from 2023. libp2p needs it,
+ * so import this file before any libp2p module.
+ */
 
 interface Deferred<T> {
   promise: Promise<T>

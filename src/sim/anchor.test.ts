@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** A room that loses more than a third of its set for good, and the authority's way out (docs/PROTOCOL "Recovery"). */
+/**
+ * Tests how the authority recovers a room that has permanently lost more than a third of its
+ * validators (see "Recovery" in docs/PROTOCOL.md).
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import { STATE_VERSION } from '../core/state/version'
@@ -19,8 +22,8 @@ function room(seed: number): Simulation {
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finals = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
-describe('an anchor by the authority', () => {
-  it('without it a room that lost three of five stands still; with it the two go on, and their tentative chain counts', () => {
+describe('recovery checkpoint', () => {
+  it('lets the two remaining validators of five resume, and finalises their tentative chain', () => {
     const simulation = room(3)
     simulation.runUntil(at(40))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -43,7 +46,7 @@ describe('an anchor by the authority', () => {
     expect(simulation.nodes[1]!.core.stalled).toBe(false)
   })
 
-  it('who comes back follows the anchored chain, votes again later, and nothing that was final has moved (S1, S2)', () => {
+  it('lets returning validators follow the recovered chain and vote again, without changing a final block (S1, S2)', () => {
     const simulation = room(4)
     simulation.runUntil(at(40))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -61,7 +64,7 @@ describe('an anchor by the authority', () => {
   })
 
   it.each([1, 2, 3])(
-    'who comes back learns of the anchor and of what is final above it in one step, and writes down each block with its mark (S2): seed %i',
+    'stores each final block with its final pointer when a returning node receives the checkpoint and later blocks together (S2), seed %i',
     seed => {
       const simulation = room(seed)
       simulation.runUntil(at(30))
@@ -81,7 +84,7 @@ describe('an anchor by the authority', () => {
     [2, 180],
     [3, 600]
   ] as const
-  it.each(stalls)('however long the room stood still, it goes on for good, and who returns later follows: seed %i, %i s', (seed, stall) => {
+  it.each(stalls)('restarts the room however long it has stalled, and returning nodes catch up (seed %i, stall of %i s)', (seed, stall) => {
     const simulation = room(seed)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -108,7 +111,7 @@ describe('an anchor by the authority', () => {
     expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
   })
 
-  it('an authority that does not know the tentative chain yet, and forgets its anchor in a crash, hears of both from the others', () => {
+  it('recovers when the authority lacks the tentative chain and then loses its checkpoint in a crash', () => {
     const simulation = room(6)
     simulation.runUntil(at(30))
     for (const gone of [0, 3, 4]) simulation.crash(gone, null)
@@ -124,7 +127,7 @@ describe('an anchor by the authority', () => {
     expect(Math.min(...finals(simulation).slice(0, 3))).toBeGreaterThan(held! + 15)
   })
 
-  it('an anchor of a block that was final before is on the disk at once: both who are left crash, and go on by it', () => {
+  it('immediately stores a checkpoint on an already final block, so that it survives a crash of both remaining nodes', () => {
     const simulation = room(6)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
@@ -138,7 +141,7 @@ describe('an anchor by the authority', () => {
     expect(Math.min(...finals(simulation).slice(0, 2))).toBeGreaterThan(held + 10)
   })
 
-  it('a lone validator whose key keeps silent after an import counts as missing, and the authority can go on (R6)', () => {
+  it('treats a sole validator that cannot vote after a key import as missing, so that the authority can recover (R6)', () => {
     const scenario: Scenario = { ...STANDARD, ...CALM, seed: 3, nodes: 3, virtualMs: 600_000, minCommittee: 4 }
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))
@@ -164,7 +167,7 @@ describe('an anchor by the authority', () => {
     expect(Math.min(...finals(simulation))).toBeGreaterThan(silentUpTo + 20)
   })
 
-  it.each([2, 3, 6])('four of five who come back at once, a quorum of the old set, hear first and make no other chain final (S1): seed %i', seed => {
+  it.each([2, 3, 6])('prevents a returning quorum of the old validator set from finalising a different chain (S1), seed %i', seed => {
     const simulation = room(seed)
     simulation.runUntil(at(30))
     for (const gone of [1, 2, 3, 4]) simulation.crash(gone, null)
@@ -177,7 +180,7 @@ describe('an anchor by the authority', () => {
     expect(Math.max(...now) - Math.min(...now), `seed ${seed}: ${now.join(' ')}`).toBeLessThanOrEqual(1)
   })
 
-  it('if the others were not gone but merely cut off, there are two rooms afterwards: that is why it is a person’s act', () => {
+  it('forks the room when it is forced during a partition, which is why only an operator may force it', () => {
     const scenario: Scenario = { ...STANDARD, ...CALM, seed: 5, nodes: NODES, virtualMs: 600_000 }
     const simulation = new Simulation(scenario, platform)
     simulation.runUntil(at(30))

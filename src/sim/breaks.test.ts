@@ -1,7 +1,8 @@
 /** @module-tag slow */
 /**
- * People who come and go, planned by the seed (`npm run sim -- --breaks`, `--leaks`): some close their tabs and open them again together, and meanwhile a person anchors the room
- * anew, or it leaks. Each seed here once broke something; what it was stands beside it.
+ * Regression seeds for `npm run sim -- --breaks` and `--leaks`. Groups of nodes go offline and
+ * return together, and meanwhile the room recovers through a forced checkpoint or an inactivity
+ * leak. Each case is named after the bug that its seed once exposed.
  */
 import { describe, expect, it } from 'vitest'
 import { familyModule } from '../core/families/registry'
@@ -21,13 +22,13 @@ function room(seed: number, nodes: number, kind: typeof BREAKS | typeof LEAKS, f
   return new Simulation(scenario, platform)
 }
 
-describe('a room that people leave and come back to', () => {
+describe('groups of nodes that go offline and return', () => {
   const anchored = [
     ['S1: whose vote alone was a quorum opens again and goes on before it has met anybody', 100, 3, 'midnight', ''],
     ['S1: the same among four, of whom one had run out', 107, 4, 'chaos', ''],
     ['S3: who is closed between an anchor and the block that carries it counts votes by the old set', 108, 4, 'midnight', 'firstToQuorum']
   ] as const
-  it.each(anchored)('anchors: %s', (_, seed, nodes, family, mode) => {
+  it.each(anchored)('with checkpoints, avoids the bug "%s"', (_, seed, nodes, family, mode) => {
     expect(room(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
   })
 
@@ -36,11 +37,11 @@ describe('a room that people leave and come back to', () => {
     ['S1: between two certificates lie more blocks than one answer holds; who returns cannot follow, and leaks alone', 101],
     ['L2: heartbeats for a branch that has lost keep back all that their sender wants', 104]
   ] as const
-  it.each(leaking)('leaks: %s', (_, seed) => {
+  it.each(leaking)('with a leak, avoids the bug "%s"', (_, seed) => {
     expect(room(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
   })
 
-  it('R9: an anchor outlives a restart: the set that it names judges the first vote already', () => {
+  it('uses the validator set of a checkpoint from the first vote after a restart (R9)', () => {
     const simulation = new Simulation({ ...STANDARD, ...BREAKS, rules: STATE_VERSION, breakMilli: 0, seed: 4, nodes: 5, virtualMs: 600_000 }, platform)
     simulation.runUntil(at(30))
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)

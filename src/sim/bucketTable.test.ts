@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { BucketTable } from './bucketTable'
 import { Random } from './random'
 
-it('each node has buckets of its own, one for each peer and one for strangers, and starts with none', () => {
+it('gives each node its own bucket per peer and one for outside peers, and resets them on restart', () => {
   const random = new Random(1)
   const table = new BucketTable(3)
   const start = node => [table.open(node), new Map()]

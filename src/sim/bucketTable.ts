@@ -1,4 +1,7 @@
-/** The token buckets of all nodes of a run in one table, those for one sender side by side: its message comes to all of them at about the same time. */
+/**
+ * Stores the rate-limiting token buckets of all simulated nodes in one array. The buckets for one
+ * sender are adjacent in memory, because its messages reach all nodes at about the same time.
+ */
 import type { Buckets } from '../node/peers/ingress'
 
 export class BucketTable {
@@ -8,14 +11,17 @@ export class BucketTable {
     this.#fullAt = new Float64Array((nodes + 1) * nodes)
   }
 
-  /** For a node that starts: all its buckets are full. */
+  /** Returns the buckets of a node that is starting, all reset to full. */
   open(node: number): Buckets {
     for (let peer = 0; peer <= this.nodes; peer++) this.#fullAt[peer * this.nodes + node] = 0
     return new Column(this.#fullAt, this.nodes, node)
   }
 }
 
-/** The id of a simulated peer is its number; the last row is for whoever is no node of the run. */
+/**
+ * One node's column of the table. A simulated peer's id is its row number, and all peers from
+ * outside the run share the last row.
+ */
 class Column implements Buckets {
   constructor(
     readonly fullAt: Float64Array,

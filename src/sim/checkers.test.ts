@@ -34,7 +34,7 @@ const stored = (certificate: Certificate, hash: string) => ({
   bytes: encode(Certificate, certificate)
 })
 
-/** What a node writes when these blocks become final. */
+/** Builds the batch that a node writes when these blocks become final. */
 function batch(blocks: readonly BlockEntry[], voters: readonly Signer[] = [a, b, c]): CommitBatch {
   const last = blocks.at(-1)!
   return {
@@ -50,7 +50,7 @@ function batch(blocks: readonly BlockEntry[], voters: readonly Signer[] = [a, b,
 
 const NOTHING_STORED = { block: () => null, chunk: () => null }
 
-/** A snapshot of a block's state with all its parts. */
+/** Builds a snapshot of a block's state, with all its chunks. */
 function snapshotOf(entry: BlockEntry) {
   const manifest = manifestOf(entry.state!)
   const chunks = manifest.places.map(place => ({ root: place.root, bytes: chunkOf(entry.state!, place) }))
@@ -62,20 +62,20 @@ let checkers: Checkers
 beforeEach(() => void (checkers = new Checkers(network.rules)))
 const commit = (node: number, written: CommitBatch) => checkers.committed(node, written, NOTHING_STORED)
 
-describe('the safety checkers see what is wrong', () => {
-  it('nothing is, when nodes make the same blocks final one after another or several at once', () => {
+describe('safety checkers', () => {
+  it('accepts nodes that finalise the same blocks, individually or in one batch', () => {
     commit(0, batch([first]))
     commit(0, batch([second]))
     commit(1, batch([first, second]))
     expect([checkers.height, checkers.hashAt(2)]).toEqual([2, second.hash])
   })
 
-  it('S1: two final blocks at one height', () => {
+  it('detects two final blocks at the same height (S1)', () => {
     commit(0, batch([first]))
     expect(() => commit(1, batch([rival]))).toThrow(/^S1/)
   })
 
-  it('S2: a final block moves back, or does not lead to the one before', () => {
+  it('detects a final block that does not advance or does not extend the previous one (S2)', () => {
     commit(0, batch([first]))
     expect(() => commit(0, batch([first]))).toThrow(/^S2.*back/)
     checkers = new Checkers(network.rules)
@@ -84,7 +84,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => new Checkers(network.rules).committed(2, batch([second]), NOTHING_STORED)).toThrow(/^S2.*not stored/)
   })
 
-  it('S2: who restarts from a disk that lost commits makes the same blocks final again', () => {
+  it('requires a node that lost commits in a restart to finalise the same blocks again (S1, S2)', () => {
     commit(0, batch([first, second]))
     checkers.restarted(0, 0)
     commit(0, batch([first]))
@@ -92,7 +92,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => commit(0, batch([rival]))).toThrow(/^S1/)
   })
 
-  it('S3: no certificate, one of another kind or block, too few, twice the same, strangers', () => {
+  it('rejects a certificate that is missing, is for another kind or block, or lacks a quorum of distinct validators (S3)', () => {
     const good = batch([first])
     const withProof = (certificate: Certificate | null) => ({
       ...good,
@@ -111,18 +111,18 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => commit(0, { ...good, certificates: [...good.certificates, stored(certificateFor(network, [d], first), first.hash)] })).toThrow(/^S3/)
   })
 
-  it('S3: a certificate with the vote of an honest node that was silent, also one that comes before its block is final', () => {
+  it('rejects a certificate with a vote that an honest node never cast, even before its block is final (S3)', () => {
     const row = { kind: 'finalise' as const, height: 1, hash: first.hash, parent: first.parent }
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.promised(node, row)
     expect(() => commit(0, batch([first], [a, b, c]))).toThrow(/^S3.*node 2 never gave/)
-    // What a liar has promised nobody knows.
+    // The checkers do not know the signing records of a Byzantine node, so they accept its vote.
     commit(1, batch([first], [a, b, d]))
     const ahead = stored(certificateFor(network, [a, b, d], second), second.hash)
     expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never gave/)
   })
 
-  it('S3: a state taken over that nobody has made final; the first to have it may have it from a liar, if there are enough votes', () => {
+  it('accepts a snapshot that no honest node has finalised only if enough votes for it exist (S3)', () => {
     const taken = { ...batch([first]), certificates: [], snapshot: snapshotOf(first) }
     expect(() => commit(1, taken)).toThrow(/^S3.*took over/)
     const finalise = (block: BlockEntry) => ({ kind: 'finalise' as const, height: block.height, hash: block.hash, parent: block.parent })
@@ -136,7 +136,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => commit(0, batch([rival], [a, b, d]))).toThrow(/^S1/)
   })
 
-  it('S1: who took over such a state goes on above it, without the blocks below; the others must come to the same', () => {
+  it('lets a node extend an early snapshot, and requires other nodes to finalise the same chain (S1)', () => {
     const third = makeBlock(network, second)
     for (const rightly of [true, false]) {
       checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
@@ -149,13 +149,13 @@ describe('the safety checkers see what is wrong', () => {
     }
   })
 
-  it('S4: a final block whose state root is not what its transactions give', () => {
+  it('detects a final block whose state root does not match its transactions (S4)', () => {
     const header = { ...first.header, stateRoot: new Uint8Array(32).fill(1) }
     const wrong = rootEntry(blockHash(network.networkId, header), header, first.state!, first.signature, [])
     expect(() => commit(0, batch([wrong]))).toThrow(/^S4/)
   })
 
-  it('S5: votes against R3 and R5 in either order, by disk or by signature, and two proposals on one parent', () => {
+  it('detects conflicting votes in either order, votes that were not stored, and two proposals on one parent (S5)', () => {
     const row = (kind: 'notarise' | 'finalise', block: BlockEntry) => ({ kind, height: 1, hash: block.hash, parent: block.parent })
     checkers.promised(0, row('notarise', first))
     checkers.promised(0, row('notarise', rival))
@@ -164,9 +164,10 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => checkers.promised(1, row('notarise', rival))).toThrow(/^S5/)
     expect(() => checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, rival, VOTE_FINALISE) } as never)).toThrow(/^S5/)
     checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, b, first, VOTE_FINALISE) } as never)
-    // R6: nothing is said that the disk has not taken before, be it the first word.
+    // R6 requires a stored record before any signature is published, even for the node's first
+    // vote.
     expect(() => checkers.said(3, d.publicKey, { kind: 'vote', value: voteFor(network, d, first) } as never)).toThrow(/^S5.*disk/)
-    // What others have signed is not the node's promise.
+    // A node needs no signing record to relay another validator's vote.
     checkers.said(1, b.publicKey, { kind: 'vote', value: voteFor(network, c, rival, VOTE_FINALISE) } as never)
     const propose = (block: BlockEntry) => ({ kind: 'propose' as const, height: 1, hash: block.hash, parent: block.parent })
     checkers.promised(2, propose(first))
@@ -174,7 +175,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => checkers.promised(2, propose(rival))).toThrow(/^S5.*proposed/)
   })
 
-  it('S7: a rule that writes to the state it builds on', () => {
+  it('detects a rule that modifies the parent state (S7)', () => {
     const rules: ChainRules = {
       ...network.rules,
       familyOf: parent => {
@@ -191,7 +192,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => new Checkers(rules).committed(0, batch([first]), NOTHING_STORED)).toThrow(/^S7/)
   })
 
-  it('S8: a snapshot that a replay does not give, and a disk that leads elsewhere', () => {
+  it('detects a snapshot or a store that differs from a replay from genesis (S8)', () => {
     const taken = snapshotOf(first)
     const parts = new Map(taken.chunks.map(({ root, bytes }) => [root, bytes]))
     const alone = (snapshot: CommitBatch['snapshot']): CommitBatch => ({ ...EMPTY_BATCH, snapshot })
@@ -214,7 +215,7 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => checkers.checkStored(0, disk(rival))).toThrow(/^S8/)
   })
 
-  it('S10: votes or opinions on heights that have long been final', () => {
+  it('detects votes or opinions that are retained for long-finalised heights (S10)', () => {
     const size = { size: 0, states: { size: 0 }, final: { height: 65 } }
     const rounds = { peek: () => undefined }
     const opinions = { of: () => [] }
@@ -224,13 +225,13 @@ describe('the safety checkers see what is wrong', () => {
     expect(() => checkers.bounded(0, { ...core, opinions: { of: () => [{}] } } as never)).toThrow(/^S10.*opinions/)
   })
 
-  it('S1: a state taken over of another block than the others made final', () => {
+  it('detects an adopted snapshot of a block that conflicts with the final chain (S1)', () => {
     commit(0, batch([first]))
     commit(1, { ...batch([first]), certificates: [], snapshot: snapshotOf(first) })
     expect(() => commit(3, { ...batch([rival]), snapshot: snapshotOf(first) })).toThrow(/^S1.*took over/)
   })
 
-  it('stores no block that cannot be read', () => {
+  it('detects a stored block that cannot be decoded (S2)', () => {
     const torn = batch([first])
     torn.blocks[0] = {
       ...torn.blocks[0]!,
@@ -240,7 +241,7 @@ describe('the safety checkers see what is wrong', () => {
   })
 })
 
-describe('the checkers of progress', () => {
+describe('liveness checkers', () => {
   const pace = { slotMs: 1200, blockIntervalMs: 2000, liars: 1, taste: true, leakMs: 0, turnSlots: 0 }
   const fine: Progress = {
     pace,
@@ -254,16 +255,16 @@ describe('the checkers of progress', () => {
     ]
   }
 
-  it('L1: silence, or too few heights; L3: one that stays behind', () => {
+  it('detects a long stall or too few final blocks (L1), and a node that stays behind (L3)', () => {
     demandLiveness(fine)
     expect(() => demandLiveness({ ...fine, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(/^L1.*node 1 for 50.0 s from 110.0 s on/)
     expect(() => demandLiveness({ ...fine, finalAtHeal: 112 })).toThrow(/^L1.*are due/)
     expect(() => demandLiveness({ ...fine, honest: [...fine.honest, { index: 2, final: 100 }] })).toThrow(/^L3.*node 2/)
-    // Four heights have become final at once, and the certificate is on its way to one of the two.
+    // Four heights were finalised together, and the certificate has not reached every node yet.
     demandLiveness({ ...fine, settled: 115, honest: [...fine.honest, { index: 2, final: 115 }] })
   })
 
-  it('L1: a silence counts whenever it was, at each honest node, from when the network had healed on', () => {
+  it('measures the longest stall at any honest node since the network healed (L1)', () => {
     const watch = new SilenceWatch(100_000)
     for (const at of [30_000, 130_000, 190_000, 200_000]) watch.final(0, at)
     for (const at of [120_000, 170_000]) watch.final(1, at)
@@ -271,26 +272,26 @@ describe('the checkers of progress', () => {
     expect(watch.longest([0, 1], 235_000)).toEqual({ node: 1, from: 170_000, ms: 65_000 })
   })
 
-  it('L1: patience is what the rules allow for: rounds that tastes of 7, 7 and 3 slots spoil, one per liar, and the one that ends it', () => {
+  it('allows a stall of three rounds lost to tastes of 7, 7 and 3 slots, one per Byzantine node, and one that finalises (L1)', () => {
     const round = (slotMs: number, tasteSlots: number) => 2000 + slotMs * (1 + tasteSlots + 1)
     expect(patienceMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
     expect(patienceMs({ ...pace, liars: 0, taste: false })).toBeLessThan(patienceMs(pace) / 3)
   })
 
-  it('L2: a transaction that is left out too long; not one whose nonce another has taken', () => {
+  it('detects a transaction that is excluded for too long, unless another transaction used its nonce (L2)', () => {
     const heartbeat = (sender: Signer, fee: bigint) =>
       signTransaction(network.networkId, { kind: TX_HEARTBEAT, sender: sender.publicKey, nonce: 0, fee, payload: new Uint8Array(0) }, sender)
     const watch = new InclusionWatch(({ sender }) => signers.findIndex(({ publicKey }) => publicKey === sender))
     watch.submitted('aa', 0, 0, 10, 1000)
     watch.submitted('bb', 1, 0, 10, 1000)
     watch.finalBlock(11, 1001, [heartbeat(b, 5n)])
-    // Final later, but older than the transaction.
+    // These blocks were proposed before the transaction was submitted, so they do not count.
     for (let height = 12; height <= 20; height++) watch.finalBlock(height, 999, [])
     for (let height = 21; height <= 19 + INCLUSION_HEIGHTS; height++) watch.finalBlock(height, 1001, [])
     expect(() => watch.finalBlock(20 + INCLUSION_HEIGHTS, 1001, [])).toThrow(/^L2.*aa of node 0/)
   })
 
-  it('L4: a vote for the best block, a certificate or a final block that came by a timer; proposals may', () => {
+  it('allows a timer to trigger a proposal, but not a vote for the best block or a finalisation (L4)', () => {
     const opened = NodeCore.open({ genesis: network.genesis, signer: a, name: null }, null, network.genesis.time)
     if (!opened.ok) throw new Error(opened.detail)
     const core = opened.value

@@ -1,6 +1,7 @@
 /**
- * The safety invariants, apart from the system that they judge. They see what honest nodes finalise, sign and store, keep their own second computation of the
- * state from genesis on, and never read a node's opinion of itself. A violation is an exception that ends the run.
+ * Checks the safety invariants independently of the nodes under test. The checkers observe what
+ * honest nodes finalise, sign and store, compute their own reference chain from genesis, and never
+ * trust a node's report about itself. A violation is thrown as an exception and ends the run.
  */
 import { equalBytes, fromHex, hexOf, toHex } from '../core/bytes'
 import { executeBlock } from '../core/chain/execute'
@@ -34,17 +35,29 @@ import type { Rest } from '../core/consensus/rest'
 import { StoredVoters } from './storedVoters'
 import { Violation } from './violation'
 
-/** States of the reference chain that are kept, heights: more than any epoch's sets or any snapshot reach back. */
+/**
+ * Number of reference states to retain. It exceeds the furthest that a validator set lookup or a
+ * snapshot reaches back.
+ */
 const KEPT_STATES = 2048
 
-/** S7: heights from one root computed anew from the bytes of the whole state to the next; in between the bytes are compared. A fifth of a run's time at 1, a fortieth at 8. */
+/**
+ * S7 recomputes the root from the encoded state at this interval, and only compares bytes in
+ * between. An interval of 1 costs a fifth of the run time, and 8 costs a fortieth.
+ */
 const PLAIN_ROOT_EVERY = 8
 
-/** R10: a clock a tenth wrong for a minute is six seconds off (faultPlan.ts), and starts up to a tenth of a second off. */
+/**
+ * Clock error that the R10 check tolerates. A clock that drifts by 10 % for a minute is six seconds
+ * off (see faultPlan.ts), on top of an initial offset of up to 100 ms.
+ */
 const CLOCK_ERROR_MS = 6500
-/** Proposals of honest nodes that are remembered, heights: R1 compares those of the height that has just become final. */
+/**
+ * Number of heights for which honest proposals are retained. The R1 check compares the proposals of
+ * a height when that height is finalised.
+ */
 const KEPT_PROPOSALS = 64
-/** Final claims of space that are remembered: each may count once. */
+/** Number of finalised proofs of space that are remembered in order to detect reuse (F2). */
 const KEPT_CLAIMS = 4096
 
 interface Proposed {
@@ -52,21 +65,29 @@ interface Proposed {
   at: number
 }
 
-/** What else the checkers may know about a run. */
+/** Optional information about the run that enables further checks. */
 export interface CheckerOptions {
-  /** True virtual time, ms since 1970. Left out: R10 and R1 are not judged. */
+  /** Returns the true virtual time as Unix milliseconds. If omitted, R1 and R10 are not checked. */
   now?: () => number
-  /** Nothing goes wrong in this run, and the real families rule: then R1 can be seen from outside. */
+  /**
+   * Returns true while the run is fault-free and uses the real families. R1 can only be checked
+   * from outside under these conditions.
+   */
   calm?: () => boolean
-  /** Within this time everybody has a block that was announced, its body too, ms; 0 when left out. */
+  /**
+   * Time within which an announced block, including its body, reaches every node. Defaults to 0.
+   */
   reachMs?: number
-  /** Whose promises are all known here. Left out: nobody's, and certificates are not compared with them. */
+  /**
+   * Returns true for nodes whose signing records are all reported to the checkers. If omitted,
+   * certificates are not compared with signing records.
+   */
   isHonest?: (node: number) => boolean
-  /** Public keys of all nodes, in their order. Left out: they are the agents of the genesis. */
+  /** The public keys of all nodes, by node index. Defaults to the agents in the genesis. */
   keys?: readonly Uint8Array[]
 }
 
-/** What a node has stored before. */
+/** Read access to the data that a node has already stored. */
 export interface StoreView {
   block(hash: string): { bytes: Uint8Array } | null
   chunk(root: string): Uint8Array | null
@@ -75,40 +96,45 @@ export interface StoreView {
 interface Reference {
   hash: string
   timestamp: number
-  /** Null once it is too far back. */
+  /** Null once the block is more than `MAX_REFERENCE_STATES` heights old. */
   state: WorldState | null
 }
 
 export class Checkers {
   readonly #rules: ChainRules
-  /** The one true chain, by height, computed here from genesis on. */
+  /** The reference chain, indexed by height and executed independently from genesis. */
   readonly #chain: Reference[]
   readonly #supply: bigint
-  /** Bytes of the newest reference state: S7 compares what is left of it after the next block. */
+  /**
+   * The encoding of the newest reference state. S7 checks that the next block leaves it unchanged.
+   */
   #newest: Uint8Array
-  /** Final block of each node whose line of proposers has been looked at. */
+  /** For each node, the hash of the final block at which its proposer ranking was last checked. */
   readonly #lineOf = new Array<string>()
-  /** Final height of each node, as its disk knows it. */
+  /** The final height that each node has stored. */
   readonly #finalOf = new Map<number, number>()
   readonly #rests = new Map<number, Rest | null>()
   readonly #promises = new PromiseBook()
-  /** Number of the node by its key, hex. */
+  /** Maps a hex public key to its node index. */
   readonly #nodes: ReadonlyMap<string, number>
   readonly #voters: StoredVoters
-  /** Announced by honest nodes, by height. */
+  /** The proposals that honest nodes have announced, by height. */
   readonly #proposed = new Map<number, Proposed[]>()
   readonly #claims = new Map<string, number>()
-  /** Hashes of blocks by height whose states were taken over before any honest node had them final. */
+  /**
+   * Block hashes, by height, that a node adopted through a snapshot before any honest node had
+   * finalised them.
+   */
   readonly #foreseen = new Map<number, string>()
 
-  /** Lowest first. */
+  /** The recovery checkpoints in ascending order of height. */
   readonly #anchors: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
-  /** Those of an authority that has lost its disk since. */
+  /** Checkpoints that were dropped because the authority lost its storage. */
   readonly #forgotten: { height: number; hash: string; set: ValidatorSet; carriedAt: number }[] = []
 
   /**
-   * @param rules without a memo of executions: what is checked here is computed here
-   * @param onFinal is told of each new height once
+   * @param rules must have no execution cache, so that the checkers execute every block themselves
+   * @param onFinal is called once for each newly finalised height
    */
   constructor(
     rules: ChainRules,
@@ -125,7 +151,7 @@ export class Checkers {
     this.#newest = state.encode()
   }
 
-  /** Newest height that any honest node has made final. */
+  /** The highest height that any honest node has finalised. */
   get height(): number {
     return this.#chain.length - 1
   }
@@ -138,30 +164,38 @@ export class Checkers {
     return this.#chain[height]?.timestamp ?? 0
   }
 
-  /** The next nonce of an agent, after the newest height that is final anywhere. */
+  /** Returns an agent's next nonce in the newest reference state. */
   nonceOf(publicKey: Uint8Array): number {
     return this.#chain.at(-1)!.state!.agent(publicKey)?.nonce ?? 0
   }
 
-  /** A node writes something, before it is in its store: a final block, a snapshot. */
+  /**
+   * Checks a batch that a node is about to write to its store, such as a final block or a snapshot.
+   */
   committed(node: number, batch: CommitBatch, store: StoreView): void {
     const { final } = batch
-    // Somebody was told of it before the authority lost its disk, unless votes have made the same block final.
+    // A forgotten checkpoint applies again if another node received it before the authority lost
+    // its storage, unless votes have finalised the same block.
     const isByVotes = batch.certificates.some(({ kind, hash }) => kind === 'finalise' && hash === final?.hash)
     const [told] = this.#forgotten.filter(({ hash, height }) => hash === final?.hash && height > this.height)
     if (told !== undefined && !isByVotes) this.anchored(told)
     if (this.#isAnchoredSince(node, batch)) return
     if (batch.snapshot !== null) this.#checkSnapshot(node, batch.snapshot, store)
     if (final !== null) this.#checkFinal(node, final, batch, store)
-    // In a room that leaks (R12) a branch names its own sets, and whose branch a certificate belongs to shows only when its block is final.
+    // With an inactivity leak (R12), each branch defines its own validator sets. A certificate can
+    // therefore only be checked once its block is final.
     else if (this.#rules.genesis.leakAfter > 0) return
-    // Now that the states on the way are known: behind a leak (R12) no earlier one names the set.
+    // Certificates are checked after their blocks are executed, because after a leak (R12) no
+    // earlier state names their validator set.
     for (const certificate of batch.certificates) this.#checkQuorum(node, certificate)
     if (final === null || batch.snapshot !== null || this.#anchors.some(({ hash }) => hash === final.hash)) return
     if (!isByVotes) throw new Violation('S3', `node ${node} made ${final.height} final without a certificate`)
   }
 
-  /** S2: a node writes its final block once more only because the authority's anchor has come to it, and then nothing else. */
+  /**
+   * Recognises the only case in which S2 lets a node rewrite its current final block: it has
+   * received the authority's checkpoint for that block, and the batch contains nothing else.
+   */
   #isAnchoredSince(node: number, { final, blocks, certificates, snapshot }: CommitBatch): boolean {
     if (final?.anchor === undefined || final.height !== this.#finalOf.get(node) || final.hash !== this.hashAt(final.height)) return false
     const anchor = decode(Transaction, fromHex(final.anchor)!)
@@ -215,12 +249,15 @@ export class Checkers {
     this.onFinal(height, block.transactions)
   }
 
-  /** From the states after this block on the chain itself names the anchor's set. */
+  /**
+   * Records which checkpoints this block carries. From this block on, the chain state itself
+   * contains the checkpoint's validator set.
+   */
   #noteCarried({ header, transactions }: Block): void {
     for (const { kind, payload } of transactions) {
       const named = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
       if (named?.ok !== true) continue
-      // An earlier one that no block carried is void with it.
+      // A carried checkpoint also supersedes earlier checkpoints that no block has carried.
       const place = this.#anchors.findIndex(({ hash }) => hash === toHex(named.value.hash))
       for (const anchor of this.#anchors.slice(0, place + 1)) anchor.carriedAt = Math.min(anchor.carriedAt, header.height)
     }
@@ -235,7 +272,10 @@ export class Checkers {
     }
   }
 
-  /** R10: nobody votes for what lies in the future, so nothing that does becomes final. */
+  /**
+   * Checks R10. Validators do not vote for a block with a future timestamp, so no such block may
+   * become final.
+   */
   #checkTime({ height, timestamp, ...header }: Header): void {
     const { now } = this.options
     if (now === undefined) return
@@ -247,14 +287,18 @@ export class Checkers {
       )
   }
 
-  /** R1, R3: where nothing goes wrong, no block becomes final beside a better one that was announced in time. */
+  /**
+   * Checks R1 and R3. In a fault-free run, a block must not become final if a better-ranked block
+   * was announced in time.
+   */
   #checkRank(parent: WorldState, header: Header, hash: string): void {
     const rivals = this.#proposed.get(header.height) ?? []
     for (const height of this.#proposed.keys()) if (height < header.height - KEPT_PROPOSALS) this.#proposed.delete(height)
     const family = this.#rules.familyOf(parent)
     const own = rivals.find(rival => toHex(blockHash(this.#rules.networkId, rival.header)) === hash)
     if (this.options.calm?.() !== true || family.voting === 'arrival' || own === undefined) return
-    // Where the worse one has to wait for its turn, whatever has arrived by then is better; where two speak at almost the same moment, who hears which first is chance.
+    // A better block only counts if it could reach every node before voting on the final block
+    // began. When two blocks are announced almost simultaneously, their order of arrival is random.
     const { slotMs } = parent.config
     const start = family.dueAt(parent)
     const inTime = Math.max(own.at, family.voteTime(parent, header, { start, anchor: start, slotMs })) - (this.options.reachMs ?? 0)
@@ -262,7 +306,7 @@ export class Checkers {
     if (better !== undefined) throw new Violation('R1', `height ${header.height}: rank ${header.rank} is final although rank ${better.header.rank} was there`)
   }
 
-  /** F1, proof of sync: a heartbeat names a block of this very chain. */
+  /** Checks F1 (proof of sync): every heartbeat must refer to a block of this chain. */
   #checkHeartbeats({ header, transactions }: Block): void {
     for (const { kind, payload } of transactions) {
       if (kind !== TX_HEARTBEAT) continue
@@ -272,7 +316,9 @@ export class Checkers {
     }
   }
 
-  /** F2, proof of space: it is its owner's, and counts once. */
+  /**
+   * Checks F2: a proof of space must come from the proposer's own plot and may be used only once.
+   */
   #checkClaim(parent: WorldState, { height, claim, proposer }: Header): void {
     const space = parent.config.family === FAMILY_SPACETIME && claim.length > 0 ? decode(SpaceClaim, claim) : null
     if (space === null || !space.ok) return
@@ -287,8 +333,10 @@ export class Checkers {
   }
 
   /**
-   * S7: to undo a block is to go back to the tree before it, so applying the block must have left that tree alone. Its bytes are compared with those taken before,
-   * and every few heights its root is computed anew from them, by the plain encoding and not by the shared tree. (That each root is right, S4 knows already.)
+   * Checks S7. A node undoes a block by returning to the parent's state tree, so executing the
+   * block must not modify that tree. This method compares the parent's encoding with the bytes
+   * saved earlier. Every few heights it also recomputes the root from those bytes, bypassing the
+   * shared tree. S4 has already verified that each root is correct.
    */
   #checkUndo(height: number, parent: WorldState, after: WorldState): void {
     const before = this.#newest
@@ -300,7 +348,10 @@ export class Checkers {
       throw new Violation('S7', `height ${height}: the state before it has another root than its bytes`)
   }
 
-  /** S1, S3 for a state that was fetched: whatever made this node believe it, the block must be the one that the others have made final, by certificates that were checked. */
+  /**
+   * Checks S1 and S3 for a downloaded snapshot. Regardless of why the node accepted it, its block
+   * must be the one that other nodes finalised with verified certificates.
+   */
   #checkAdopted(node: number, final: { height: number; hash: string }): void {
     const known = this.#chain[final.height]
     if (known === undefined) return this.#foresee(node, final)
@@ -312,8 +363,9 @@ export class Checkers {
   }
 
   /**
-   * A liar may be the first to put the votes together, and have this node take over a state before any honest one has its block final. Then there are enough votes, and the same block
-   * becomes final at all the others.
+   * Checks a snapshot that a node adopts before any honest node has finalised its block. This is
+   * legitimate if a Byzantine node was the first to assemble the certificate. In that case enough
+   * votes must exist, and the other nodes must later finalise the same block.
    */
   #foresee(node: number, { height, hash }: { height: number; hash: string }): void {
     const { isHonest } = this.options
@@ -325,7 +377,11 @@ export class Checkers {
     this.#foreseen.set(height, hash)
   }
 
-  /** What such a node makes final above its new state is foreseen as well: the blocks below, which lead to it, are not here yet. */
+  /**
+   * Handles blocks that a node finalises on top of an early snapshot. The reference chain lacks
+   * their ancestors, so only their hashes are recorded for a later check.
+   * @returns false if the blocks do not descend from such a snapshot
+   */
   #goesOnAhead(node: number, final: { hash: string }, batch: CommitBatch, store: StoreView): boolean {
     const above = new Map<number, string>()
     for (let next = final.hash; ;) {
@@ -343,14 +399,17 @@ export class Checkers {
     return true
   }
 
-  /** S1 for what was foreseen. */
+  /** Checks S1 against the hashes that were recorded for early snapshots. */
   #expect(node: number, height: number, hash: string): void {
     const foreseen = this.#foreseen.get(height)
     if (foreseen !== undefined && foreseen !== hash)
       throw new Violation('S1', `height ${height}: node ${node} has ${hash.slice(0, 8)}, another took over the state of ${foreseen.slice(0, 8)}`)
   }
 
-  /** S8, first half: the parts of a snapshot, own or fetched, are together what a replay from genesis gives, byte for byte. */
+  /**
+   * Checks the first half of S8: the chunks of a snapshot, whether created or downloaded, must
+   * assemble to exactly the state that a replay from genesis produces.
+   */
   #checkSnapshot(node: number, { snapshot, chunks }: NonNullable<CommitBatch['snapshot']>, store: StoreView): void {
     const reference = this.#chain[snapshot.height]?.state
     if (reference == null) return
@@ -363,13 +422,17 @@ export class Checkers {
   }
 
   /**
-   * Executions of `checkStored`, apart from everybody else's: disks that hold the same block on the same parent are replayed once.
+   * A separate execution cache for `checkStored`, so that a block held by many stores is replayed
+   * only once.
    */
   readonly #replays = new ExecutionMemo(false)
   readonly #join = joiningOnce()
   readonly #bytesOf = memo((state: WorldState) => state.encode())
 
-  /** S8, second half: who starts from what a node has stored stands where a replay from genesis stands. For the end of a run. */
+  /**
+   * Checks the second half of S8 at the end of a run: restoring from a node's stored data must give
+   * the same block and state as a replay from genesis.
+   */
   checkStored(node: number, stored: Stored | null): void {
     if (stored === null) return
     const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored, { block: blockIn, state: this.#join })
@@ -379,17 +442,24 @@ export class Checkers {
       throw new Violation('S8', `node ${node}: a start from its disk leads to another state at ${final.height}`)
   }
 
-  /** Who votes at a height, as far as the final states and the anchors say by now. */
+  /**
+   * Returns the validator set for a height, according to the final states and checkpoints seen so
+   * far.
+   */
   setAt(height: number): ValidatorSet | undefined {
     const { epochLength } = this.#rules.genesis
     const epoch = Math.floor((height - 1) / epochLength)
     const decider = Math.max(0, Math.min(this.height, (epoch - 1) * epochLength))
-    // States know of the anchor from the block on that carries it; until one of those decides, the anchor's own set holds.
+    // The state reflects a checkpoint only from the block that carries it. The checkpoint's own set
+    // applies until such a state decides the set.
     const anchor = this.#anchors.findLast(each => height > each.height && decider < each.carriedAt)
     return anchor === undefined ? this.#decidedAt(decider, epoch) : anchor.set
   }
 
-  /** Who would vote at a height if the newest anchors had not been heard of. */
+  /**
+   * Returns the validator sets that a node would use for a height if it had not yet received the
+   * newest checkpoints.
+   */
   #setsBefore(height: number): ValidatorSet[] {
     const { epochLength } = this.#rules.genesis
     const epoch = Math.floor((height - 1) / epochLength)
@@ -402,13 +472,17 @@ export class Checkers {
     return this.#chain[decider]?.state?.sets.find(known => known.epoch === epoch)
   }
 
-  /** S3: distinct members of the set at that height, more than two thirds of its weight. Counted anew, not by the code under test. */
+  /**
+   * Checks S3: the voters must be distinct members of that height's validator set and hold more
+   * than two thirds of its weight. The count does not use the code under test.
+   */
   #checkQuorum(node: number, { kind, hash, bytes }: StoredCertificate): void {
     const read = this.#voters.read(bytes)
     if (read?.kind !== (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) || read.hash !== hash)
       throw new Violation('S3', `node ${node} has stored a certificate that is none`)
     const { height, voters } = read
-    // A jump over more than the checkers have seen cannot be judged yet; the blocks below are checked one by one right after.
+    // The set is unknown if the certificate is too far ahead of the reference chain. The blocks
+    // below it are checked individually afterwards.
     const set = this.setAt(height)
     if (set === undefined) return
     const areDistinct = voters.every((voter, i) => i === 0 || voters[i - 1]! < voter) || new Set(voters).size === voters.length
@@ -420,31 +494,43 @@ export class Checkers {
     const weightIn = ({ weights }: ValidatorSet): number => voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
     const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
     if (isQuorumOf(set)) return
-    // Votes that were given before an anchor was heard of make a notarisation by the set of then, be it an earlier anchor's: it admits the next block, and makes nothing final.
+    // Votes cast before a checkpoint arrived may form a notarisation under the previous set, which
+    // can be that of an earlier checkpoint. This is safe because a notarisation only allows the
+    // next block and finalises nothing.
     if (kind !== 'notarise' || !this.#setsBefore(height).some(isQuorumOf))
       throw new Violation('S3', `node ${node}: the certificate of ${height} has weight ${weightIn(set)} of ${set.total}`)
   }
 
-  /** The authority of the scenario has deliberately made this block final and named who validates after it. */
+  /**
+   * Records a recovery checkpoint, by which the authority finalises a block and names the validator
+   * set that follows it.
+   */
   anchored(anchor: { height: number; hash: string; set: ValidatorSet }): void {
-    // An authority that has lost its disk meets its own anchors again.
+    // An authority that has lost its storage receives its own checkpoints again from its peers.
     if (this.#anchors.some(({ hash }) => hash === anchor.hash)) return
     this.#anchors.push({ ...anchor, carriedAt: Infinity })
   }
 
-  /** S5: an honest node's disk has taken this promise; it must agree with all that the node ever signed, crash or not. */
+  /**
+   * Checks S5 when an honest node stores a signing record. The record must be consistent with
+   * everything that the node has ever signed, including before a crash.
+   */
   promised(node: number, row: VoteRow): void {
     const { height, hash } = row
     if (row.kind === 'propose') return this.#promises.proposed(node, height, row.parent, hash)
     if (row.kind === 'rest') return void this.#rests.set(node, restOfRows([row]).rest)
     const rest = this.#rests.get(node) ?? null
-    // R13: what it notarises in the round in which it began to rest may have been on its way.
+    // R13 allows a notarisation at the height where the abstention starts, because that vote may
+    // already have been in flight.
     if (restsAt(rest, height, this.#rules.genesis) && (row.kind === 'finalise' || height > rest!.from))
       throw new Violation('S5', `node ${node} rests from ${rest!.from} on and votes at ${height}`)
     this.#promises.voted(node, row.kind, height, hash)
   }
 
-  /** S5, R6: an honest node says this; what it signed with its own key must have been on its disk before. */
+  /**
+   * Checks S5 and R6 when an honest node publishes a message. The node must have stored a signing
+   * record for each vote or proposal that it signed.
+   */
   said(node: number, publicKey: Uint8Array, message: MessageOf<GossipName>): void {
     if (message.kind === 'vote' && equalBytes(message.value.voter, publicKey)) {
       const { kind, height, hash } = message.value
@@ -463,12 +549,15 @@ export class Checkers {
     throw new Violation('S5', `node ${node} says at ${height} what its disk has not promised`)
   }
 
-  /** Whether `ranked` has looked at this node on its final block. */
+  /** Returns true if `checkRanking` has already run for this node's current final block. */
   isRanked(node: number, { tree }: Pick<NodeCore, 'tree'>): boolean {
     return this.#lineOf[node] === tree.final.hash
   }
 
-  /** F3: whatever order messages came in, a node that stands on a final block has the same line of proposers after it as the second computation. */
+  /**
+   * Checks F3: the proposer ranking that a node derives from its final block must match the
+   * reference ranking, regardless of the order in which its messages arrived.
+   */
   ranked(node: number, { rules, tree }: Pick<NodeCore, 'rules' | 'tree'>): void {
     const { height, hash, state } = tree.final
     const reference = this.#chain[height]
@@ -480,7 +569,7 @@ export class Checkers {
       throw new Violation('F3', `node ${node}: another line of proposers after ${height} than everybody must have`)
   }
 
-  /** S10: what must be bounded is bounded. */
+  /** Checks S10: each of the node's queues and caches must stay within its limit. */
   bounded(node: number, core: NodeCore): void {
     if (core.mempool.size > MAX_MEMPOOL_TRANSACTIONS) this.#over(node, 'mempool', core.mempool.size, MAX_MEMPOOL_TRANSACTIONS)
     if (core.mempool.size > MAX_MEMPOOL_PER_SENDER && core.mempool.largestShare > MAX_MEMPOOL_PER_SENDER)
@@ -491,7 +580,7 @@ export class Checkers {
     if (core.tree.states.size > HOT_STATES) this.#over(node, 'hot states', core.tree.states.size, HOT_STATES)
     const room = (HEIGHT_WINDOW + KEPT_FINAL_BLOCKS) * 2 * Math.max(4, this.#nodes.size)
     if (core.tree.size > room) this.#over(node, 'block tree', core.tree.size, room)
-    // Votes and opinions are kept for as many final heights as blocks are.
+    // Votes and opinions are retained for the same number of final heights as blocks.
     const gone = core.tree.final.height - KEPT_FINAL_BLOCKS - 1
     if (core.rounds.peek(gone) !== undefined) this.#over(node, 'votes on final heights', KEPT_FINAL_BLOCKS + 1, KEPT_FINAL_BLOCKS)
     if (core.opinions.of(gone, this.#chain[gone]?.hash ?? '').length > 0)
@@ -503,8 +592,9 @@ export class Checkers {
   }
 
   /**
-   * A node's disk is lost, or an old copy of it comes back. What an authority has declared final while it was
-   * cut off nobody else can know, so it may make other blocks in their place.
+   * Records that a node's storage was wiped or restored from an old backup. If the node is the
+   * authority, blocks that only it had finalised are removed from the reference chain. No other
+   * node can know them, so the authority may finalise different blocks at those heights.
    */
   lost(node: number): void {
     const { genesis } = this.#rules
@@ -518,16 +608,23 @@ export class Checkers {
     while ((this.#anchors.at(-1)?.height ?? 0) > known) this.#forgotten.push(this.#anchors.pop()!)
   }
 
-  /** The node starts anew from what its disk still holds: it may have lost final blocks, and must come to the same ones again. */
+  /**
+   * Records that a node has restarted from its stored data. It may have lost final blocks, and must
+   * then finalise the same blocks again.
+   */
   restarted(node: number, finalHeight: number, promises: readonly VoteRow[] = []): void {
-    // An anchor goes out once it is on the disk: what a crash took before that was never said.
+    // A checkpoint is published only after it is stored, so a checkpoint that was lost in the crash
+    // never reached another node.
     if (this.#anchors.some(({ height }) => height > finalHeight)) this.lost(node)
     this.#finalOf.set(node, finalHeight)
     this.#rests.set(node, restOfRows(promises).rest)
   }
 }
 
-/** @returns the blocks above the reference chain's block at `from`, up to this one; null when one is not stored or they lead elsewhere */
+/**
+ * Returns the blocks that lead from the reference block at height `from` (exclusive) to the block
+ * `hash`. Returns null if a block is missing or the path does not reach that reference block.
+ */
 function pathTo(hash: string, from: number, chain: readonly Reference[], batch: CommitBatch, store: StoreView): Block[] | null {
   const path: Block[] = []
   for (let next = hash; next !== chain[from]?.hash;) {
@@ -541,7 +638,7 @@ function pathTo(hash: string, from: number, chain: readonly Reference[], batch: 
 
 const blockIn = memo((bytes: Uint8Array) => decode(Block, bytes))
 
-/** What a node stores now, or has stored before. */
+/** Finds a block in the batch that is being written, or else in the node's store. */
 function blockOf(hash: string, batch: CommitBatch, store: StoreView): Block | null {
   const bytes = batch.blocks.find(block => block.hash === hash)?.bytes ?? store.block(hash)?.bytes ?? null
   const block = bytes === null ? null : blockIn(bytes)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultRoom } from './testing/defaultRoom'
 
-it('a node fetches the branch of a checkpoint past the limit of orphans, with the bodies that it lacks', () => {
+it('fetches the branch of a checkpoint, including missing bodies, even when the orphan limit is reached', () => {
   // With a limit of zero, every proposer has reached it.
   const mutant = { limits: { orphans: { blocks: 256, parentsPerProposer: 0 } } }
   const room = defaultRoom(4, { mutant, visitors: false, recovery: 'none' }, [], {

@@ -5,7 +5,7 @@ import { defaultRoom } from './testing/defaultRoom'
 
 const labelsOf = core => chainView(core).blocks.flatMap(({ height, checkpointHeight }) => (checkpointHeight === undefined ? [] : [[height, checkpointHeight]]))
 
-it('labels exactly the stretch that a checkpoint finalised, also after a restart and in the store', async () => {
+it('labels exactly the blocks that a checkpoint finalised, including after a restart and in the store', async () => {
   const room = defaultRoom(5)
   room.join([1, 2, 3, 4])
   room.pass(24)

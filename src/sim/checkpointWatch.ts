@@ -1,4 +1,7 @@
-/** S5 for checkpoints: the authority publishes one only after its disk holds the block as final. */
+/**
+ * Checks S5 for recovery checkpoints: the authority may publish a checkpoint only after it has
+ * stored the block as final.
+ */
 import { decode } from '../core/codec'
 import { ReanchorPayload } from '../core/schema'
 import type { Transaction } from '../core/schema'
@@ -10,13 +13,15 @@ export class CheckpointWatch {
   #storedHeight = 0
   #pending: { height: number; doneAt: number }[] = []
 
-  /** The authority starts to write a final block. */
+  /**
+   * Records that the authority has started to write a final block. The write completes at `doneAt`.
+   */
   written(height: number, now: number, doneAt: number): void {
     this.#settle(now)
     this.#pending.push({ height, doneAt })
   }
 
-  /** @throws Violation S5 */
+  /** @throws Violation (S5) if the transaction is a checkpoint whose block is not stored yet */
   published({ kind, payload }: Transaction, now: number): void {
     const checkpoint = kind === TX_REANCHOR ? decode(ReanchorPayload, payload) : null
     if (checkpoint?.ok !== true) return

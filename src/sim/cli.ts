@@ -1,6 +1,8 @@
 /**
- * `npm run sim -- --family midnight --nodes 4 --byzantine 1 --seeds 200 --seed-start 1`: runs seeds and says at the end how many broke an invariant. A failing
- * run prints the command that replays it; `--shrink` makes it smaller first. docs/SIMULATOR.md has all options and the files.
+ * The simulator's command line, for example `npm run sim -- --family midnight --nodes 4 --byzantine
+ * 1 --seeds 200 --seed-start 1`. It runs a range of seeds and reports how many violated an
+ * invariant. Each failing run prints a command that replays it, and `--shrink` also minimises it.
+ * docs/SIMULATOR.md describes all options and file formats.
  */
 import { closeSync, mkdirSync, openSync, writeFileSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -41,11 +43,14 @@ import { Violation } from './violation'
 import { visitedRoom } from './visitors/visitedRoom'
 import { HABIT_NAMES, habitLines } from './visitors/visits'
 
-/** A shrink that takes longer ends with what it has: every attempt is a whole run. */
+/**
+ * Time limit for shrinking one run, since every attempt is a complete simulation. At the limit, the
+ * smallest failing run so far is used.
+ */
 const SHRINK_SECONDS = 300
-/** Where shrunk runs are kept. */
+/** The folder in which shrunk runs are saved. */
 const RUNS_FOLDER = '.cache/sim'
-/** Heights after which a long run of a society tells how far it is. */
+/** A `--society` run prints its progress at this interval, because it can take a long time. */
 const PROGRESS_HEIGHTS = 200
 
 const { values } = parseArgs({
@@ -140,7 +145,7 @@ const elapsedMs = (): number => Number(process.hrtime.bigint() - started) / 1e6
 
 interface Attempt {
   simulation: Simulation
-  /** What ended the run, or broke while it went on; empty: it holds. */
+  /** The violations that ended the run or occurred during it. Empty if every invariant held. */
   failures: readonly Failed[]
 }
 
@@ -168,9 +173,9 @@ function say({ scenario, plan }: Run, { simulation, failures }: Attempt): void {
   for (const line of simulation.describe()) console.log(`  ${line}`)
 }
 
-// ----------------------------------------------------------------------------------------------------------- files
+// --------------------------------------------------------------------------------------- run files
 
-/** Runs once, with its event log going into a file. */
+/** Runs the simulation once and writes its event log to a file. */
 function exportLog(run: Run, path: string): Attempt {
   mkdirSync(dirname(path), { recursive: true })
   const file = openSync(path, 'w')
@@ -192,7 +197,10 @@ function exportLog(run: Run, path: string): Attempt {
   return result
 }
 
-/** Runs what a file holds. @returns 0 when every invariant holds and the log, if comparable, is the same */
+/**
+ * Replays the run in a file.
+ * @returns exit code 0 if every invariant holds and the recorded log, where comparable, matches
+ */
 function replay(path: string): number {
   const read = <T>(work: () => T): T => {
     try {
@@ -226,13 +234,16 @@ function shrinkTo(run: Run, path: string): void {
   console.log(`  replay: npm run sim -- --replay ${path} --verbose`)
 }
 
-/** @returns 0 when the failure is there as written and gone with the sound rule */
+/**
+ * Runs a flawed rule and its sound counterpart on the same seed.
+ * @returns exit code 0 if only the flawed rule fails
+ */
 function compareRules(id: string): number {
   const entry = AS_WRITTEN.find(each => each.id === id) ?? stop(`There is no rule "${id}"; known: ${AS_WRITTEN.map(each => each.id).join(', ')}.`)
   const stages = stagesOf(entry)
   if (values.family !== undefined && !stages.includes(values.family))
     stop(`The rule "${id}" does not concern ${values.family}; it runs on ${stages.join(', ')}.`)
-  // The family's own rule is tried on a plain family that has nothing but it.
+  // A rule that belongs to one family is tested on a minimal family that contains only that rule.
   const stored = values.family === undefined ? undefined : entry.shipped[values.family]
   const stage = { ...platform, ...(stored === undefined ? {} : { family: values.family }) }
   const seed = values['seed-start'] === undefined ? (stored ?? entry.storedSeed) : integer('seed-start', 0)
@@ -256,7 +267,10 @@ function exploreCase(deviations: number): number {
   return report.violation === null ? 0 : 1
 }
 
-/** @returns 0 when the chain went on as it should */
+/**
+ * Runs the `--society` workload.
+ * @returns exit code 0 if the chain stayed healthy
+ */
 function live(): number {
   const seed = values['seed-start'] === undefined ? 1 : integer('seed-start', 0)
   const options = { seed, agents: integer('agents', 2), heights: integer('heights', 1) }
@@ -277,21 +291,21 @@ if (values.replay !== undefined) process.exit(replay(values.replay))
 if (values['as-written'] !== undefined) process.exit(compareRules(values['as-written']))
 if (values.explore !== undefined) process.exit(exploreCase(Number(values.explore)))
 if (values.lab !== undefined) {
-  // As a page plays it: with the random function of a live network.
+  // Use the real VRF, as the web page does, so that the history is the same.
   const lines = await linesOfLink(values.lab, { ...platform, vrf: ECVRF }, openSandbox)
   if (typeof lines === 'string') stop(lines)
   for (const line of lines) console.log(line)
   process.exit(0)
 }
 
-// ------------------------------------------------------------------------------------------------------------ runs
+// -------------------------------------------------------------------------------------------- runs
 
 function lieNamed(name: string): LiarKind {
   return LIAR_KINDS.find(known => known === name) ?? stop(`There is no liar "${name}"; known: ${LIAR_KINDS.join(', ')}.`)
 }
 
 const lie = values.attack === undefined ? null : lieNamed(values.attack)
-/** One after another in this process, which is quick only after its first seed. */
+/** All families run sequentially in one process, because the first seed in a process is slow. */
 const families = (values.family ?? (lie === null ? 'midnight' : stageOf(lie))).split(',').map(name => {
   const family = familyModule(name) ?? stop(`There is no family "${name}"; known: ${FAMILIES.map(each => each.name).join(', ')}.`)
   const mode = values.mode === undefined ? 0 : family.modes.indexOf(values.mode)
@@ -299,7 +313,9 @@ const families = (values.family ?? (lie === null ? 'midnight' : stageOf(lie))).s
   return { name: family.name, mode }
 })
 const nodes = values.nodes === undefined ? 4 : integer('nodes', 1)
-/** Who comes and goes; null: everybody is there from the start. */
+/**
+ * The patterns in which visitors join and leave, or null if all nodes are present from the start.
+ */
 const habits =
   values.visitors === undefined
     ? null
@@ -319,7 +335,10 @@ const mutant =
     ? null
     : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? stop(`There is no mutant "${values.mutant}".`))
 const liars = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(lieNamed)
-/** The room's own life is told, and goes on after a pause that is too long: one wants to know whether it lives. */
+/**
+ * These runs report availability statistics. They continue after an overlong pause, to show whether
+ * the room recovers.
+ */
 const isRoom = habits !== null || lie !== null
 if (
   isRoom &&

@@ -1,15 +1,22 @@
-/** One node's own clock, which may be off, run at a wrong rate for a while, and be set right again: then it jumps. */
+/**
+ * The local clock of a simulated node. It can have a constant offset, drift for a while, and jump
+ * when it is resynchronised.
+ */
 
 export class SimClock {
-  /** Virtual time since which the present rate holds, and what this clock showed then. */
+  /**
+   * The virtual time at which the current drift began. `#localAtSince` is the clock's reading at
+   * that time.
+   */
   #since: number
   #shown: number
   #rateMilli: number
 
   /**
-   * @param start virtual time, ms
-   * @param offsetMs how far it is off at `start`; what it is set right to keeps this error
-   * @param rateMilli parts in 1000 by which it runs fast (negative: slow)
+   * @param start the virtual start time in milliseconds
+   * @param offsetMs the clock's error at `start`, which `resync` does not remove
+   * @param driftPermille how much too fast the clock runs, in parts per thousand; negative if it
+   *   runs slow
    */
   constructor(
     readonly start: number,
@@ -21,26 +28,32 @@ export class SimClock {
     this.#rateMilli = rateMilli
   }
 
-  /** What the clock shows at a virtual time not before the last change, whole ms. */
+  /**
+   * Returns the clock's reading in whole milliseconds at a virtual time, which must not precede the
+   * last change of drift.
+   */
   at(time: number): number {
     return Math.floor(this.#shown + ((time - this.#since) * (1000 + this.#rateMilli)) / 1000)
   }
 
-  /** The first whole virtual millisecond at which the clock shows `local` or more. */
+  /** Returns the first whole virtual millisecond at which the clock reads `local` or later. */
   when(local: number): number {
     let time = Math.floor(this.#since + ((local - this.#shown) * 1000) / (1000 + this.#rateMilli)) - 1
     while (this.at(time) < local) time++
     return time
   }
 
-  /** Runs at another rate from now on. */
+  /** Changes the clock's drift from `now` on, without a jump. */
   drift(now: number, rateMilli: number): void {
     this.#shown = this.at(now)
     this.#since = now
     this.#rateMilli = rateMilli
   }
 
-  /** Shows again what it would show had it never drifted: a jump, forwards or back. */
+  /**
+   * Undoes all calls to `drift`. The clock jumps forwards or backwards to the reading that it would
+   * otherwise have had.
+   */
   setRight(): void {
     this.#since = this.start
     this.#shown = this.start + this.offsetMs

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Devices whose clocks are minutes apart: all of them vote in time, and each makes its blocks. */
+/**
+ * Tests that nodes whose clocks are minutes apart still vote on time and propose their share of
+ * blocks.
+ */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../core/crypto/verificationCache'
 import { RULES_VERSION } from '../core/state/version'
@@ -18,7 +21,7 @@ it.each([
   ['vision', 10 * MINUTE_MS],
   ['spacetime', -3000],
   ['chaos', 1000]
-])('%s: a clock that is off by %i ms costs nobody a turn', (family, error) => {
+])('%s: a node whose clock is off by %i ms keeps proposing its blocks', (family, error) => {
   const simulation = new Simulation(
     { ...STANDARD, ...CALM, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
     { ...PLATFORM, cache: new VerificationCache() }
@@ -31,7 +34,7 @@ it.each([
   simulation.runUntil(SIM_EPOCH_MS + 200_000)
   const since = made().map((count, node) => count - before[node]!)
   expect(core.tree.final.height - from, 'a block every 2 s').toBeGreaterThan(85)
-  // By chance each of five makes some 18 of 90.
+  // On average, each of the five nodes proposes 18 of the 90 blocks.
   expect(since[3], since.join(' ')).toBeGreaterThan(6)
 })
 
@@ -40,12 +43,13 @@ it.each([
   ['chaos', -10 * MINUTE_MS],
   ['spacetime', -10 * MINUTE_MS],
   ['vision', 10 * MINUTE_MS]
-])('%s: the room goes on while most of its clocks, off by %i ms, are set right', (family, error) => {
+])('%s: keeps finalising while a majority of clocks that were off by %i ms are corrected', (family, error) => {
   const ahead: string[] = []
   const simulation = new Simulation(
     { ...STANDARD, ...CALM, seed: 5, rules: RULES_VERSION, nodes: 5, family, plots: true, clockOffsetMs: 1, transfersPerMinute: 0, socialPerMinute: 0 },
     { ...PLATFORM, cache: new VerificationCache() },
-    // True time is that of the fewer clocks until then.
+    // Until the correction, only a minority of clocks show the true time, so R10 violations are
+    // expected.
     { violation: ({ message }) => ahead.push(message) }
   )
   const set = (offset: number) => {
@@ -64,7 +68,7 @@ it.each([
   expect(ahead.filter(message => !message.startsWith('R10'))).toEqual([])
 })
 
-it('words of somebody who is gone, said again, set nobody back who starts anew', () => {
+it('does not let replayed messages from an offline peer set back the room time of a restarted node', () => {
   const liar = { byzantine: 1, liars: ['replay' as const], lateLiarMilli: 0 }
   const simulation = new Simulation(
     { ...STANDARD, ...CALM, ...liar, seed: 3, rules: RULES_VERSION, nodes: 4, family: 'midnight', socialPerMinute: 0 },

@@ -76,7 +76,10 @@ function forkedRoom(withPhones: boolean) {
       sim.heal(cut)
       isSplit = false
     },
-    /** What the banner's button does: the chain is deleted, the key and the votes are kept. */
+    /**
+     * Does what the button in the conflict banner does: deletes the chain, but keeps the key and
+     * the vote records.
+     */
     rejoin(nodes: readonly number[]): void {
       for (const node of nodes) sim.crash(node, null, 'kept')
       for (const node of nodes) sim.nodes[node]!.store.wipe(false)
@@ -86,7 +89,7 @@ function forkedRoom(withPhones: boolean) {
 }
 
 describe('two final histories after a forced restart', { tags: 'slow' }, () => {
-  it('light nodes keep their history, penalise nobody, and report a conflict with the authority', () => {
+  it('light nodes keep their history, penalise no peer, and report a conflict with the authority', () => {
     const room = forkedRoom(true)
     const [withServer, withMajority] = room.phones as [LightCore, LightCore]
     const discarded = new Map(room.finals[1])
@@ -108,7 +111,7 @@ describe('two final histories after a forced restart', { tags: 'slow' }, () => {
     expect(room.penalised).toEqual([])
   })
 
-  it('full nodes on both sides penalise nobody', () => {
+  it('full nodes on both sides penalise no peer', () => {
     const room = forkedRoom(false)
     for (const node of range(0, NODES - 1)) watchPenalties(room.core(node), room.penalised)
     room.heal()

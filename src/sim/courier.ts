@@ -1,6 +1,7 @@
 /**
- * Carries what nodes say to each other: gossip, requests and replies, through ingress into the core. It plans arrivals on the simulated network and judges each
- * message once, whoever reads it.
+ * The simulated transport, which carries gossip, requests and replies through each node's ingress
+ * into its core. It schedules arrivals on the simulated network and validates each message once on
+ * behalf of all its receivers.
  */
 import { equalBytes } from '../core/bytes'
 import type { SignatureCheck } from '../core/crypto/ed25519'
@@ -28,23 +29,23 @@ import type { SharedMessage } from './sharedMessages'
 import { awake } from './simNode'
 import type { SimNode } from './simNode'
 
-/** A request without an answer fails after this long. */
+/** A request times out if no reply arrives within this time. */
 const REQUEST_TIMEOUT_MS = 3000
 
-/** Signatures that are known by sight: those of two heights of a hundred nodes. */
+/** Size of the cache of verified signatures. It covers two heights in a room of a hundred nodes. */
 const MAX_HELD_SIGNATURES = 4096
 
-/** What is planned for a message under way. */
+/** A scheduled event for a message in flight. */
 export type Delivery =
-  /** The same for all whom it is planned for. */
+  /** All receivers of a gossip message share one event object. */
   | { kind: 'gossip'; from: number; message: SharedMessage }
   | { kind: 'request'; from: number; to: number; life: number; id: number; asked: Readable<RequestName> }
-  /** `answer` null: the request has timed out. */
+  /** `answer` is null if the request has timed out. */
   | { kind: 'reply'; from: number; to: number; life: number; id: number; answer: Readable<ReplyName> | null }
 
 type Gossip = Extract<Delivery, { kind: 'gossip' }>
 
-/** What the courier needs of the simulation. */
+/** The parts of the simulation that the transport depends on. */
 export interface CourierHost {
   readonly now: number
   readonly nodes: readonly SimNode[]
@@ -52,62 +53,74 @@ export interface CourierHost {
   readonly observer: SentObserver
   readonly hands: Hands | null
   readonly platform: { readonly shareMessages?: boolean }
-  /** @param to of gossip */
+  /**
+   * Schedules a delivery for virtual time `at`.
+   * @param to the receiver, needed only for gossip
+   */
   plan(at: number, delivery: Delivery, to?: number): void
-  /** An honest node says this. */
+  /** Called for each message that an honest node publishes. */
   said(node: SimNode, message: MessageOf<GossipName>): void
-  /** @param word what of the input goes into the log's hash besides its kind */
+  /**
+   * Passes an input to a node's core.
+   * @param word a number that identifies the input in the log hash, along with its kind
+   */
   input(node: SimNode, input: Input, word: number): Effect[]
 }
 
 /**
- * Has its hands on single messages: chance goes by their names then, so that one message more or less changes the luck of no other, and each can be lost, late, double or
- * changed (lab/hands.ts).
+ * A hook that can drop, delay, duplicate or modify individual messages, as the lab does. With an
+ * interceptor, each message gets a random stream derived from its identity, so adding or removing
+ * one message does not affect the randomness of any other.
  */
 export interface Hands {
-  /** Of a request or an answer that is sent now. */
+  /** Returns the random stream for a request or reply that is sent at `now`. */
   lot(from: number, to: number, now: number): Random
   touch(from: number, to: number, message: SharedMessage, now: number): Touched
-  /** Whether a node keeps an answer to itself. */
+  /** Returns true if the node should withhold a reply of this kind. */
   withholds(from: number, kind: ReplyName, now: number): boolean
 }
 
 export interface Touched {
   random: Random
-  /** In place of the message; null: itself. */
+  /** The bytes to send instead, or null to send the original message. */
   changed: Uint8Array | null
-  /** The first copy. */
+  /** Drops the first copy of the message. A duplicate can still arrive. */
   isLost: boolean
-  /** Nobody hears any of it. */
+  /** Drops every copy of the message. */
   isSilenced: boolean
   isDouble: boolean
   lateMs: number
-  /** @param arriveAt LOST: never */
+  /** Called for each copy with its arrival time, or with `LOST` if it will never arrive. */
   sent(arriveAt: number): void
 }
 
-/** Who wants to see each message on its way. Lost ones arrive never, at `arriveAt` at the latest. */
+/**
+ * Observes each gossip message as it is sent. For a lost message, `arriveAt` is the time at which
+ * it would have arrived at maximum latency.
+ */
 export interface SentObserver {
   sent?(sent: { from: number; to: number; message: SharedMessage; sentAt: number; arriveAt: number; lost: boolean }): void
 }
 
-/** When the first copy of a message reaches a node, as far as it has been sent; Infinity: never. */
+/**
+ * Returns the earliest scheduled arrival of a message at a node, or Infinity if none is scheduled.
+ */
 function dueAt({ due }: SharedMessage, node: number): number {
   return due?.get(node) ?? Infinity
 }
 
 export class Courier {
-  /** Messages sent, each receiver counted. */
+  /** The number of messages sent, counted once per receiver. */
   messages = 0
-  /** Gossip messages that reached a node, each copy. */
+  /** The number of gossip messages delivered, including duplicates. */
   deliveries = 0
-  /** Refused messages by code, all nodes together. */
+  /** The number of rejected messages by error code, summed over all nodes. */
   readonly refusals = new Map<string, number>()
   readonly pool: MessagePool
-  /** Peer id of each node. */
+  /** The peer id of each node, by node index. */
   readonly #names: readonly PeerId[]
   readonly #proven: Proven = new WeakSet()
-  /** By the signature as an object. */
+  /** Successful signature checks, keyed by the object identity of the signature. */
   readonly #held = new GenerationMap<Uint8Array, SignatureCheck>(MAX_HELD_SIGNATURES)
 
   constructor(
@@ -120,7 +133,10 @@ export class Courier {
     this.#names = Array.from({ length: network.nodes }, (_, i) => String(i))
   }
 
-  /** Hands a message of this node to all others; a liar says something else instead. */
+  /**
+   * Broadcasts a node's message to all other nodes. For a Byzantine node, its adversary decides
+   * what is sent instead.
+   */
   publish(node: SimNode, topic: Topic, said: MessageOf<GossipName>): void {
     const bytes = messageBytes(said)
     if (node.liar !== null) return this.sayAll(node, node.liar.say(topic, bytes))
@@ -133,7 +149,7 @@ export class Courier {
     for (let to = 0; to < nodes.length; to++) if (to !== node.index) this.#send(gossip, to, now)
   }
 
-  /** What a liar says, in its own time. */
+  /** Sends an adversary's messages, each to its chosen receivers and with its chosen delay. */
   sayAll(node: SimNode, said: readonly Said[]): void {
     for (const { topic, bytes, to, afterMs = 0 } of said) {
       const gossip = { kind: 'gossip', from: node.index, message: this.pool.of(topic, bytes) } as const
@@ -141,7 +157,10 @@ export class Courier {
     }
   }
 
-  /** As gossip does. Whoever has the message by then would drop another copy, so none is sent there. */
+  /**
+   * Forwards a gossip message to other nodes. Nodes that will already have the message are skipped,
+   * since they would drop the copy.
+   */
   #handOn(node: SimNode, from: number, message: SharedMessage): void {
     const { now, nodes } = this.host
     const soonest = now + this.network.leastLatencyMs
@@ -159,12 +178,15 @@ export class Courier {
     return this.host.platform.shareMessages !== false
   }
 
-  /** What a node says, for others to read: the very value, or only its bytes where nodes are to share nothing. */
+  /**
+   * Wraps an outgoing message for its receivers. They get the object itself, or only its bytes if
+   * the platform disables sharing.
+   */
   #readable<N extends Message['kind']>(message: MessageOf<N>): Readable<N> {
     return this.#shares ? new Handed<N>(this.networkId, message, this.#proven) : new Reading<N>(this.networkId, messageBytes(message), [message.kind])
   }
 
-  /** As `#send`, with somebody's hands on it. */
+  /** Like `#send`, but lets the interceptor decide what happens to the message. */
   #sendByHand(hands: Hands, from: number, to: number, message: SharedMessage, sentAt: number): void {
     const { now, nodes, scenario } = this.host
     const touched = hands.touch(from, to, message, now)
@@ -182,7 +204,7 @@ export class Courier {
     }
   }
 
-  /** Of a request or an answer. */
+  /** Returns the arrival time of a request or reply that is sent now, or `LOST`. */
   #arrival(from: number, to: number): number {
     const { hands, now } = this.host
     return this.network.arrival(from, to, now, hands?.lot(from, to, now))
@@ -215,7 +237,9 @@ export class Courier {
     })
   }
 
-  /** A gossip message has arrived. */
+  /**
+   * Delivers a gossip message to a node. If the node is frozen, delivery waits until it resumes.
+   */
   deliverGossip(event: Gossip, to: number, now: number): void {
     const { from, message } = event
     const node = this.host.nodes[to]!
@@ -242,7 +266,10 @@ export class Courier {
     this.host.input(node, { type: 'gossip', from: this.#names[from]!, message: admitted }, message.word)
   }
 
-  /** Through the last door; what was handed over as a value is proven from now on. */
+  /**
+   * Verifies a message's signatures and admits it through ingress. The parts of an admitted
+   * in-process message are marked as verified.
+   */
   #admit<N extends Message['kind']>(node: SimNode, opened: Opened<N>, reading?: Readable<N>): Verified<MessageOf<N>> | Refusal {
     const message = node.ingress.admit(
       opened,
@@ -252,7 +279,11 @@ export class Courier {
     return message
   }
 
-  /** A hundred blocks bring a certificate each, of the very signatures that came as votes: to compare is cheaper than to name them for the verifier's cache. */
+  /**
+   * Verifies a signature, trying a local cache first. Many blocks carry certificates made of
+   * signatures that already arrived as votes, and comparing these is cheaper than computing a key
+   * for the verifier's cache.
+   */
   #holds(check: SignatureCheck): boolean {
     const known = this.#held.get(check.signature)
     if (known !== undefined && equalBytes(known.publicKey, check.publicKey) && equalBytes(known.message, check.message)) return true

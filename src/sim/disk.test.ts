@@ -8,8 +8,8 @@ import { freshWriter } from '../platform/freshWriter'
 import { SimDisk } from './disk'
 
 /**
- * As a real store has its disk: whoever writes waits until it is safe. Closed means that the power
- * goes off, and what nobody waited for is lost.
+ * Adapts the simulated disk to the storage backend interface. As in a real store, each write waits
+ * until it is durable. Closing the backend cuts the power, which loses any unacknowledged write.
  */
 class SimMedium implements Medium {
   readonly freshWriter = freshWriter
@@ -41,7 +41,7 @@ class SimMedium implements Medium {
     return { kind: 'memory', usedBytes: 0, quotaBytes: null, persisted: false, blocks: blocks.length, lowestBlock: blocks[0]?.height ?? 0 }
   }
 
-  /** On a new disk, with what stays. */
+  /** Wipes the disk, then writes back the metadata and votes that must outlive the chain. */
   async forgetChain(): Promise<void> {
     const meta = await this.read(tx => tx.meta('identity', 'genesis', 'watermark', 'promises', 'writer'))
     const votes = await this.read(tx => tx.range('votes'))
@@ -72,7 +72,8 @@ storeContract('the simulated disk', {
     disks.set(name, disk)
     return new MediumStore(new SimMedium(disk), { openMark, maker: NO_NOTE })
   },
-  // What it was at the last start, and the suite starts once more before it puts that back.
+  // The disk backs itself up on every open, and the contract suite opens it once more before
+  // restoring.
   backup: async name => async () => disks.get(name)!.wipe(true),
   handles: 'shared',
   kind: 'memory'

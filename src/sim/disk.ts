@@ -1,24 +1,30 @@
 /**
- * A simulated disk: tables in memory, and the ways in which a disk fails. It writes one thing after
- * another, as a database does: what has been handed over is seen at once, reaches the disk a little
- * later, and is safe once a later write has been acknowledged or the system has flushed it. So a
- * crash leaves a prefix of what was written, and that prefix holds all that was acknowledged.
+ * Simulates a disk, including its failure modes, with in-memory tables. Writes are applied in
+ * order, as in a database. A write is visible immediately, completes a little later, and becomes
+ * durable once it or a later write is acknowledged, or once the system flushes it. A crash
+ * therefore leaves a prefix of the writes that includes every acknowledged write.
  */
 import { MemoryTables } from '../node/store/memoryTables'
 import type { Changes, Step, Transaction } from '../node/store/transaction'
 import type { Writes } from './faultPlan'
 
-/** After this long the system has flushed a write that nobody waited for, ms: what a kernel does. */
+/**
+ * An unacknowledged write becomes durable this long after it completes, which models the kernel's
+ * background flush.
+ */
 const FLUSH_MS = 5000
 
-/** The number to acknowledge a write by, and when it is on the disk. */
+/** Identifies a write for `acknowledge`, and gives the time at which it completes. */
 export interface Written {
   number: number
   doneAt: number
 }
 
 export class SimDisk {
-  /** What is seen, and what is safe; between them the journal. */
+  /**
+   * `#view` is what readers see, and `#durable` is what survives any crash. `#journal` holds the
+   * writes that are visible but not yet durable.
+   */
   #view = new MemoryTables()
   #safe = new MemoryTables()
   #backup = new MemoryTables()
@@ -26,14 +32,17 @@ export class SimDisk {
   #number = 0
   #busyUntil = 0
 
-  /** Power on. What these steps change is safe at once. */
+  /** Powers the disk on and runs the given steps. Their changes are durable immediately. */
   open(...steps: ((tx: Transaction) => Step<unknown>)[]): void {
     for (const step of steps) this.#safe.apply(this.#safe.run(step).changes)
     this.#view = new MemoryTables(this.#safe)
     this.#backup = new MemoryTables(this.#safe)
   }
 
-  /** Writes nothing. @returns what the step has found out, and what it would change */
+  /**
+   * Runs a transaction step without writing anything.
+   * @returns the step's result and the changes that it would make
+   */
   run<T>(step: (tx: Transaction) => Step<T>): { result: T; changes: Changes } {
     return this.#view.run(step)
   }
@@ -47,7 +56,7 @@ export class SimDisk {
     return written
   }
 
-  /** The write with this number is known to be on the disk, and so is all that came before it. */
+  /** Makes the write with this number durable, along with all earlier writes. */
   acknowledge(number: number): void {
     this.#flush(pending => pending.number <= number)
   }
@@ -58,7 +67,10 @@ export class SimDisk {
     this.#journal.splice(0, count)
   }
 
-  /** Power off. `open` shows what is left. */
+  /**
+   * Cuts the power. `writes` decides which pending writes survive, and the next `open` exposes the
+   * result.
+   */
   crash(now: number, writes: Writes): void {
     if (writes === 'kept') this.#flush(() => true)
     if (writes === 'torn') this.#flush(({ doneAt }) => doneAt <= now)
@@ -66,7 +78,7 @@ export class SimDisk {
     this.#busyUntil = now
   }
 
-  /** All is gone, or is replaced by what it was at the last start. */
+  /** Erases the disk or, if `backup` is true, restores its contents from the last `open`. */
   wipe(backup: boolean): void {
     this.#journal = []
     this.#safe = new MemoryTables(backup ? this.#backup : null)

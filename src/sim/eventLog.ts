@@ -1,16 +1,20 @@
 /**
- * The history of a run as one number, and for export as lines. The number covers every input of every node, with what came and when; equal numbers mean equal
- * histories, in Node and in a browser. Export adds lines and changes nothing.
+ * Summarises the history of a run as a hash, and optionally exports it as log lines. The hash
+ * covers the content and time of every input to every node, so equal hashes mean equal histories,
+ * in Node.js and in browsers alike. Exporting does not affect the run.
  */
 import { toHex } from '../core/bytes'
 import type { Input } from '../node/messages'
 
-/** One line of an exported log. `t`: virtual ms since the start; `n`: node; `k`: kind of input, event or fault; the rest says what exactly (docs/SIMULATOR.md). */
+/**
+ * One line of an exported log. `t` is the virtual time in milliseconds since the start, `n` is the
+ * node, and `k` is the kind of input, event or fault. docs/SIMULATOR.md describes the other fields.
+ */
 export type LogLine = { t: number; n: number; k: string } & Record<string, string | number | boolean | null>
 
 /**
- * What a line of the log says of an input besides its kind.
- * @param word of a gossip message: the first 32 bits of its id
+ * Returns the fields that describe an input in a log line, apart from its kind.
+ * @param word for a gossip message, the first 32 bits of its id
  */
 export function idsOf(input: Input, word: number): Record<string, string | number> {
   switch (input.type) {
@@ -54,15 +58,18 @@ export function idsOf(input: Input, word: number): Record<string, string | numbe
   }
 }
 
-/** The number, fed input by input; and where the lines go. */
+/** Accumulates the hash of a run, input by input, and holds the sink for exported lines. */
 export class EventLog {
   #low = 0x811c9dc5
   #high = 0xcbf29ce4
 
-  /** @param sink takes the lines; null where nobody reads them, which saves making them */
+  /** @param sink receives the log lines; pass null to avoid the cost of building them */
   constructor(readonly sink: ((line: LogLine) => void) | null) {}
 
-  /** Four whole numbers, of which the lower 32 bits count. */
+  /**
+   * Adds one input to the hash. All arguments are integers, of which only the lower 32 bits are
+   * used.
+   */
   add(time: number, node: number, kind: number, word: number): void {
     this.#mix(time)
     this.#mix((node << 4) | kind)
@@ -74,7 +81,7 @@ export class EventLog {
     this.#high = (Math.imul(this.#high ^ this.#low, 0x0100_01b3) + 1) | 0
   }
 
-  /** 16 hex digits. */
+  /** The current hash as 16 hex digits. */
   get hash(): string {
     return (this.#high >>> 0).toString(16).padStart(8, '0') + (this.#low >>> 0).toString(16).padStart(8, '0')
   }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { EventQueue } from './eventQueue'
 
 describe('EventQueue', () => {
-  it('gives events by time, equal times in the order of planning, however far ahead and whenever they were planned', () => {
+  it('pops events in order of time and then of insertion, however far ahead they are scheduled', () => {
     const delay = fc.oneof(fc.nat(5), fc.nat(300), fc.nat(40_000))
     const step = fc.record({ delay, pops: fc.nat(2) })
     fc.assert(
@@ -31,7 +31,7 @@ describe('EventQueue', () => {
     )
   })
 
-  it('looking ahead does not keep an earlier event out', () => {
+  it('accepts an earlier event after nextAt has been read', () => {
     const queue = new EventQueue<string>(0)
     queue.push(5000, 'late')
     expect(queue.nextAt).toBe(5000)
@@ -39,7 +39,7 @@ describe('EventQueue', () => {
     expect([queue.nextAt, queue.pop(), queue.nextAt, queue.pop()]).toEqual([8, 'early', 5000, 'late'])
   })
 
-  it('what is planned for the past happens now', () => {
+  it('treats an event scheduled in the past as due now', () => {
     const queue = new EventQueue<string>(0)
     queue.push(20_000, 'first')
     queue.pop()

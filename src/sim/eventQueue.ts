@@ -1,11 +1,16 @@
 /**
- * Virtual time. Events come out by time (integer milliseconds) and, at equal times, in the order in which they were planned.
+ * The simulator's event queue, which drives virtual time. Events are ordered by time in whole
+ * milliseconds, and then by the order in which they were scheduled.
  *
- * Nearly all of them are messages a fraction of a second ahead, so the near future is a wheel with one slot per millisecond, where putting and taking cost
- * the same however much is planned. What lies further ahead waits in a heap and moves to the wheel when its time comes into sight.
+ * Most events are messages that are due within a second, so the near future is a timing wheel with
+ * one slot per millisecond and constant-time push and pop. Later events wait in a heap and move to
+ * the wheel once they are within its range.
  */
 
-/** Milliseconds that the wheel covers: longer than any delay of a message but a clogged one's. A power of two. */
+/**
+ * The span of the timing wheel, which must be a power of two. It exceeds every message delay except
+ * on a clogged link.
+ */
 const WHEEL_MS = 8192
 
 const slotOf = (at: number): number => at & (WHEEL_MS - 1)
@@ -17,23 +22,29 @@ interface Planned<E> {
   node: number
 }
 
-/** Times never run backwards: what is planned for before the newest event taken out happens now. */
+/**
+ * Time never runs backwards. An event scheduled for a time before the last popped event is due
+ * immediately.
+ */
 export class EventQueue<E> {
-  /** The node that the newest event taken out was planned for. One message goes to a hundred, and is one event for all of them. */
+  /**
+   * The target node of the last popped event. It is stored separately so that all receivers of a
+   * message can share one event object.
+   */
   node = 0
-  /** In each slot events and their nodes by turns. */
+  /** Each slot is a flat list of alternating events and target nodes. */
   readonly #wheel: ((E | number)[] | null)[] = Array.from({ length: WHEEL_MS }, () => null)
   readonly #far: Planned<E>[] = []
-  /** Time of the newest event taken out; the wheel holds [#base, #base + WHEEL_MS). */
+  /** The time of the last popped event. The wheel covers [#base, #base + WHEEL_MS). */
   #base = 0
-  /** How much of #base's slot has been taken out. */
+  /** The read position within the slot for `#base`. */
   #taken = 0
   #near = 0
   #seq = 0
-  /** Time of the next event, or NaN: look for it. */
+  /** The cached time of the next event, or NaN if it must be recomputed. */
   #next = Infinity
 
-  /** @param start no event is earlier, ms */
+  /** @param start the earliest possible event time, in milliseconds */
   constructor(start = 0) {
     this.#base = start
   }
@@ -42,13 +53,13 @@ export class EventQueue<E> {
     return this.#near + this.#far.length
   }
 
-  /** Time of the next event; Infinity when there is none. */
+  /** The time of the next event, or Infinity if the queue is empty. */
   get nextAt(): number {
     if (Number.isNaN(this.#next)) this.#next = this.#look()
     return this.#next
   }
 
-  /** @param time finite, ms; a fraction is rounded up */
+  /** @param time a finite time in milliseconds; fractions are rounded up */
   push(time: number, event: E, node = 0): void {
     const at = Math.max(this.#base, Math.ceil(time))
     if (at < this.#base + WHEEL_MS) this.#pushNear(at, event, node)
@@ -61,7 +72,10 @@ export class EventQueue<E> {
     this.#near++
   }
 
-  /** The next event, whose time is `nextAt` before the call; undefined when there is none. */
+  /**
+   * Removes and returns the next event, or undefined if the queue is empty. Read `nextAt`
+   * beforehand to get its time.
+   */
   pop(): E | undefined {
     const at = this.nextAt
     if (at === Infinity) return undefined
@@ -83,7 +97,10 @@ export class EventQueue<E> {
     for (let at = this.#base; ; at++) if (this.#wheel[slotOf(at)] !== null) return at
   }
 
-  /** Far events that have come into sight go first into their slots: whoever is planned for the same time from now on was planned later. */
+  /**
+   * Advances the wheel and moves heap events that are now in range into their slots. This puts them
+   * ahead of any event that is scheduled later for the same time.
+   */
   #advance(at: number): void {
     this.#base = at
     while (this.#far.length > 0 && this.#far[0]!.at < at + WHEEL_MS) {

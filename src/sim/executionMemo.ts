@@ -1,4 +1,7 @@
-/** Results of executed blocks, shared by all nodes of a simulation: the same bytes on the same parent are executed once. The checkers do not use it. */
+/**
+ * Caches block execution results for all nodes of a simulation, so that each block is executed only
+ * once. The checkers never use the nodes' cache.
+ */
 import { GenerationMap } from '../core/crypto/generationMap'
 import type { ExecutionCache, TransactionRules } from '../core/chain/execute'
 import { memo } from '../core/memo'
@@ -9,15 +12,25 @@ import { isShared } from '../core/state/blockStart'
 import { applyTransaction, checkTransaction } from '../core/state/transactions'
 import type { StateEdit, WorldState } from '../core/state/worldState'
 
-/** Results of executions that all nodes share: some hundred heights with a hundred proposals each. */
+/**
+ * Upper limit on cached results. It covers more than a hundred heights with a hundred proposals
+ * each.
+ */
 const MAX_MEMO_BLOCKS = 16_384
-/** Heights of a small room that are kept, with a proposal of every node: whoever is further behind runs its blocks again. */
+/**
+ * Number of heights that the cache covers in a small room, assuming one proposal per node. A node
+ * that is further behind executes its blocks again.
+ */
 const MEMO_HEIGHTS = 160
 
 export class ExecutionMemo implements ExecutionCache {
   readonly #results: GenerationMap<string, Result<WorldState>>
 
-  /** @param sameRules all follow the same rules, so what a block's maker came to is what everybody would: the checkers find out if not. @param nodes that make blocks */
+  /**
+   * @param sameRules true if all nodes run the same rules, so that they can reuse the proposer's
+   *   result; the checkers detect any divergence
+   * @param nodes the number of nodes that propose blocks
+   */
   constructor(
     readonly sameRules: boolean,
     nodes = Infinity
@@ -38,7 +51,10 @@ export class ExecutionMemo implements ExecutionCache {
   }
 }
 
-/** The rules of transactions, for nodes that ask of the very same transaction on the very same state whether it may wait in their mempools. */
+/**
+ * Returns transaction rules that cache the mempool admission check, because many nodes check the
+ * same transaction object against the same state.
+ */
 export function sharedChecks(): TransactionRules {
   const verdictsOn = memo((_state: StateEdit) => new WeakMap<Transaction, ReturnType<typeof checkTransaction>>())
   return {

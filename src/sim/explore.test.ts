@@ -10,38 +10,38 @@ const holds = (report: ExploreReport) => {
   expect(report.audited).toBeGreaterThan(50)
 }
 
-describe('every order of events in a small case', () => {
-  it('S1, S2, S3, S5: one height, a liar of four with two blocks and all votes; from every state a fair network makes a block final (L1)', () => {
+describe('model checker', () => {
+  it('finds no violation of S1, S2, S3, S5 or L1 in any schedule of one height, with one of four replicas equivocating', () => {
     const report = explore(ONE_HEIGHT)
     holds(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it('S1, S2, S3, S5, L1: two heights, three deviations from a fair schedule', () => {
+  it('finds no violation of S1, S2, S3, S5 or L1 in two heights with up to three deviations from a fair schedule', () => {
     const report = explore(twoHeights(3))
     holds(report)
     expect(report.states).toBeGreaterThan(100_000)
     expect(report.progressChecked).toBeGreaterThan(100)
   })
 
-  it('a bound that is too small is said, not hidden', () => {
+  it('reports an incomplete search when it reaches a limit or is stopped', () => {
     expect(explore({ ...ONE_HEIGHT, progress: 'none', maxSteps: 4 })).toMatchObject({ exhausted: false, depth: 4, violation: null })
     expect(explore({ ...ONE_HEIGHT, progress: 'none', maxStates: 500 })).toMatchObject({ exhausted: false, states: 500 })
     expect(explore({ ...ONE_HEIGHT, progress: 'none', stop: () => true })).toMatchObject({ exhausted: false, states: 1 })
   })
 
-  it('the same options are the same search', () => {
+  it('returns the same report for the same options', () => {
     expect(explore(twoHeights(1))).toEqual(explore(twoHeights(1)))
   })
 
-  it('R8: tastes delay and stop nothing', () => {
+  it('finds no stall when tastes delay votes (R8)', () => {
     const report = explore({ ...ONE_HEIGHT_WITH_TASTES, maxSteps: 6 })
     expect(report.violation).toBeNull()
     expect(report.progressChecked).toBe(report.states)
   })
 
-  it('R6: a crash of any seat at any moment of the first seven steps breaks no promise and stops nothing', () => {
+  it('finds no violation or stall when any replica crashes within the first seven steps (R6)', () => {
     const report = explore({ ...ONE_CRASH, maxSteps: 7 })
     expect(report.violation).toBeNull()
     expect(report.depth).toBe(7)
@@ -54,7 +54,7 @@ describe('every order of events in a small case', () => {
     expect(violation?.schedule.length).toBeGreaterThan(0)
   })
 
-  it('a first violation has the fewest steps: after forgotten promises, five', () => {
+  it('returns the shortest counterexample, which is five steps when vote records are lost in a crash', () => {
     const forgotten = EXPLORE_MUTANTS.find(({ name }) => name === 'votes-forgotten')!
     const { violation } = explore(forgotten.options)
     expect(violation?.schedule).toHaveLength(5)

@@ -1,13 +1,18 @@
 /**
- * Every order of messages, for a small case: four seats of which one lies, two heights, a bound on time. Not a sample: all choices are followed, breadth first, until nothing
- * new comes or a bound is reached; so the first violation that is found is one with the fewest steps.
+ * An exhaustive model checker for a small configuration: four replicas of which one is Byzantine,
+ * up to two heights, and bounded time. The search is breadth-first and follows every choice until
+ * it finds no new state or reaches a bound, so the first violation it finds has the fewest steps.
  *
- * How so many schedules fit into seconds:
- * - A seat is deterministic and hears of others only through messages. Its states form a graph of its own, explored once: each edge runs the real code, seats that a state needs are
- *   made again by replaying their steps. A state of the whole room is then three numbers, and following a choice is one look-up.
- * - Messages are a pool: what was said may arrive at any later time, or never. The liar's two blocks per parent and its votes for everything are always in the pool.
- * - Votes arrive as quorums. Votes that complete nothing change nothing but a tally (rule R4 knows no smaller number), so all orders of them are one.
- * - A block arrives when its parent is notarised at that seat, or when a certificate has named it: before, no rule looks at it.
+ * Four reductions keep the search fast:
+ * - A replica is deterministic and depends on others only through messages, so its own state graph
+ *   is explored only once. Each edge runs the real code, and a replica is rebuilt when needed by
+ *   replaying its steps. A room state is then three numbers, and following a choice is one lookup.
+ * - Messages form a pool, and a sent message may arrive at any later time or never. The pool always
+ *   contains two Byzantine blocks per parent and a Byzantine vote for every block.
+ * - Votes arrive as whole quorums. Fewer votes only change a tally (R4 has no lower threshold), so
+ *   all their orders are equivalent.
+ * - A block arrives at a replica only once its parent is notarised there or a certificate names it.
+ *   No rule reads the block before then.
  */
 import { toHex } from '../core/bytes'
 import { assert } from '../core/result'
@@ -16,30 +21,38 @@ import { LIAR, popcount, QUORUM, Seat, SEATS, SLOT_MS, START_MS, Table } from '.
 import type { SeatRules, Step } from './exploreSeat'
 
 export interface ExploreOptions {
-  /** A mutant; the real rules unless told. */
+  /** Mutations to apply. Defaults to the real rules. */
   rules?: SeatRules
-  /** Weight at which votes are handed over; a mutant may react to fewer than a quorum. */
+  /**
+   * The weight at which votes are delivered together. Lower it for a mutant that reacts to less
+   * than a quorum.
+   */
   quorum?: number
   heights: number
-  /** Seats' clocks go up to so many slots after the start. */
+  /** The replicas' clocks advance at most this many slots from the start. */
   slots: number
-  /** Crashes in a run, all seats together. */
+  /** The maximum number of crashes in a schedule, summed over all replicas. */
   crashes: number
   /**
-   * Null: every choice in every state. Otherwise the room follows one fair schedule, in which the liar is silent, and may leave it so many times: by any other step, or by
-   * cutting a seat off from what arrives, or ending that.
+   * The maximum number of deviations from a fair schedule in which the Byzantine replica is silent.
+   * A deviation is any other step, or disconnecting or reconnecting a replica. If null, every
+   * choice is explored in every state.
    */
   deviations: number | null
   maxSteps: number
   maxStates: number
   /**
-   * From which states to look whether a fair network makes a new block final, the liveness half of the rules: from every one, or from those in which everything sayable has been
-   * said and all clocks have come to the bound (only with `deviations`), or from none.
+   * Selects the states in which to check liveness, meaning that a fair network finalises a new
+   * block. `drained` selects the states in which all messages are delivered and all clocks have
+   * reached the bound, and requires `deviations`.
    */
   progress: 'every' | 'drained' | 'none'
-  /** Broken promises that one seat shows by itself (S2, S3, S5) do not end the search: how far do they lead? */
+  /**
+   * Continues past violations within a single replica (S2, S3, S5), to find out whether they lead
+   * to a fork.
+   */
   onlyForks?: boolean
-  /** Asked now and then; true ends the search. */
+  /** Polled periodically. Returning true ends the search. */
   stop?: () => boolean
 }
 
@@ -48,51 +61,58 @@ export type Explored = 'S1' | 'S2' | 'S3' | 'S5' | 'L1'
 export interface Counterexample {
   invariant: Explored
   detail: string
-  /** What happened, step by step. */
+  /** A description of each step that leads to the violation. */
   schedule: readonly string[]
 }
 
 export interface ExploreReport {
-  /** States of the room. */
+  /** The number of distinct room states. */
   states: number
-  /** States of single seats; each was reached by running the real code. */
+  /** The number of distinct replica states, each reached by running the real code. */
   seatStates: number
-  /** Choices followed. */
+  /** The number of choices followed. */
   transitions: number
-  /** Orders of events that lead to states in which nothing more is to come, at least. */
+  /** A lower bound on the number of schedules that end in a terminal state. */
   schedules: number
   depth: number
-  /** Nothing was left to try within the bounds on heights, time and crashes. */
+  /** True if the search covered everything within the bounds on heights, time and crashes. */
   exhausted: boolean
-  /** States from which the fair continuation was followed to the end. */
+  /** The number of states in which liveness was checked. */
   progressChecked: number
   violation: Counterexample | null
-  /** Seat states that were met by two histories, tried on: see `AUDIT_EVERY`. */
+  /** The number of steps on which merged histories were compared. See `AUDIT_EVERY`. */
   audited: number
 }
 
-/** Heights above the explored ones that a fair continuation may need until something is final. */
+/** A liveness check may use this many heights beyond the explored ones to finalise a block. */
 const MAX_FAIR_HEIGHTS = 8
-/** Steps of a fair continuation; more would be a stall. */
+/** A liveness check that needs more steps than this reports a stall. */
 const MAX_FAIR_STEPS = 2000
-/** Seats that are kept alive so that their next step needs no replay: some 200 MiB. */
+/**
+ * Number of replica objects that are cached so that their next step needs no replay. They take
+ * about 200 MiB.
+ */
 const MAX_LIVE_SEATS = 20_000
-/** States of one seat: the numbers of three seats make one key below 2^53. The search ends when they are used up. */
+/**
+ * Limit on the states of one replica, so that three state ids fit into one key below 2^53. The
+ * search ends at this limit.
+ */
 const MAX_SEAT_STATES = 200_000
 const HONEST = SEATS - 1
 /**
- * Two histories of a seat count as one when their digests are equal. Of so many such meetings one is tried on at the end of the search: both histories are replayed, and
- * must answer every step that was taken from there alike.
+ * Two histories of a replica are merged when their digests are equal. One in this many merges is
+ * audited at the end of the search: both histories are replayed and must respond identically to
+ * every step that was taken from that state.
  */
 const AUDIT_EVERY = 4
-/** Steps of a stalled continuation that are told: the rest is timers. */
+/** Number of steps that are reported for a stall. The later steps are only timers. */
 const MAX_TOLD_STEPS = 24
-/** How often `stop` is asked, in states: every few milliseconds. */
+/** Number of room states between calls to `stop`, which amounts to a few milliseconds. */
 const ASK_EVERY = 256
 
 const STEP_CODES: readonly Step['do'][] = ['block', 'votes', 'timer', 'crash']
 
-/** A step as one number: kind, block, kind of vote, voters. */
+/** Packs a step's type, block, vote kind and voters into one number. */
 function codeOf(step: Step): number {
   const kind = STEP_CODES.indexOf(step.do)
   if (step.do === 'block') return kind + 4 * step.block
@@ -114,7 +134,7 @@ function stepOf(code: number): Step {
   }
 }
 
-/** One state of one seat, and what the search asks about it. */
+/** One state of one replica, with the properties that the search reads. */
 interface SeatState {
   id: number
   number: number
@@ -125,28 +145,28 @@ interface SeatState {
   lives: number
   round: number
   finals: readonly number[]
-  /** Blocks that it has made. */
+  /** The blocks that the replica has proposed. */
   made: readonly number[]
-  /** Votes that it has signed: block · 2 + kind − 1. */
+  /** The votes that the replica has signed, each encoded as `block * 2 + kind - 1`. */
   votes: readonly number[]
-  /** Blocks in its tree, from the final one up. */
+  /** The blocks in the replica's tree, from the final block upwards. */
   blocks: ReadonlySet<number>
-  /** Blocks of unfinalised heights and the final one that children may build on. */
+  /** The blocks that can be extended: the final block and the notarised blocks above it. */
   parents: ReadonlySet<number>
-  /** Certificates that it has, by the same number. */
+  /** The certificates that the replica holds, encoded like `votes`. */
   certificates: ReadonlySet<number>
   problem: Seat['problem']
 }
 
-/** The states of all seats, found by running them. */
+/** The state graphs of all honest replicas, discovered by running them. */
 class SeatGraph {
-  /** By seat. */
+  /** Indexed by replica number, then by state id. */
   readonly states: SeatState[][] = Array.from({ length: HONEST }, () => [])
-  /** There are more states than keys have room for: the search must end. */
+  /** True once a replica has more states than a key can encode. The search must then end. */
   full = false
   readonly #byDigest = new Map<string, SeatState>()
   readonly #live = new Map<SeatState, Seat>()
-  /** Meetings of another history with a known state. */
+  /** A sample of the transitions that reached a known state through a different history. */
   readonly #met: { state: SeatState; before: SeatState; code: number }[] = []
   #meetings = 0
 
@@ -166,7 +186,7 @@ class SeatGraph {
     return next
   }
 
-  /** A seat in this state, to be used up. */
+  /** Returns a replica in the given state. The caller owns it and may modify it. */
   #seatAt(state: SeatState): Seat {
     const live = this.#live.get(state)
     if (live !== undefined) {
@@ -176,7 +196,7 @@ class SeatGraph {
     return this.#replay(state, [])
   }
 
-  /** A new seat with a state's history and further steps. */
+  /** Builds a new replica by replaying a state's history and then the `further` steps. */
   #replay(state: SeatState, further: readonly number[]): Seat {
     const codes = [...further].reverse()
     for (let at = state; at.before !== null; at = at.before) codes.push(at.code)
@@ -185,7 +205,11 @@ class SeatGraph {
     return seat
   }
 
-  /** @returns how many answers were compared. @throws when two histories with one digest part */
+  /**
+   * Verifies that the sampled merged histories behave identically.
+   * @returns the number of steps compared
+   * @throws if two histories with the same digest diverge
+   */
   audit(): number {
     let compared = 0
     for (const { state, before, code } of this.#met) {
@@ -218,7 +242,7 @@ class SeatGraph {
     const parents = new Set<number>()
     const certificates = new Set<number>()
     for (const entry of seat.tree.all()) {
-      // What lies below the final block is no part of the state any more.
+      // Blocks below the final block are no longer part of the state.
       if (entry.height < seat.finals.length - 1) continue
       blocks.add(table.idOf(entry.hash))
       if (seat.rounds.isNotarised(entry)) parents.add(table.idOf(entry.hash))
@@ -252,24 +276,33 @@ class SeatGraph {
   }
 }
 
-/** The three honest seats. */
+/** The states of the three honest replicas. */
 type Room = readonly SeatState[]
 
-/** What a seat can do next in a room. */
+/** A step that one replica can take next. */
 interface Choice {
   seat: number
   code: number
 }
 
-/** The code of a choice that is no step: a seat is cut off, or no longer. */
+/**
+ * The code of the choice that disconnects or reconnects a replica. It is not a step of the replica
+ * itself.
+ */
 const TOGGLE_CUT = -1
 
-/** The rooms that were met, in the order in which they were met. Columns instead of objects: there are millions. */
+/**
+ * The visited room states in order of discovery. There can be millions, so they are stored in
+ * typed-array columns rather than as objects.
+ */
 class RoomList {
   #columns = columnsFor(1024)
   length = 0
 
-  /** @param from the room before, -1 for the first; `choice` leads from there to here */
+  /**
+   * @param from the index of the predecessor, or -1 for the initial state
+   * @param choice the choice that leads from the predecessor to this state
+   */
   add(room: Room, cut: number, from: number, choice: Choice, depth: number, deviations: number, paths: number): void {
     if (this.length === this.#columns.from.length) this.#grow()
     const { seats, cuts, from: before, by, codes, depths, left, paths: counts } = this.#columns
@@ -318,7 +351,7 @@ class RoomList {
     return this.#columns.paths[at]!
   }
 
-  /** Nothing more is to come from here. */
+  /** Records that the schedule ends in this state. */
   markEnd(at: number): void {
     this.#columns.ends[at] = 1
   }
@@ -351,7 +384,10 @@ class Explorer {
   readonly #graph: SeatGraph
   readonly #quorum: number
   readonly #rooms = new RoomList()
-  /** Places of rooms in the list, by key; one map per set of cut seats. */
+  /**
+   * Maps a room state's key to its index in the list. There is one map for each set of disconnected
+   * replicas.
+   */
   readonly #places = Array.from({ length: 2 ** HONEST }, () => new Map<number, number>())
   readonly #fair = new Set<number>()
   #transitions = 0
@@ -368,10 +404,11 @@ class Explorer {
     const start: Room = Array.from({ length: HONEST }, (_, number) => this.#graph.start(number))
     this.#rooms.add(start, 0, -1, { seat: 0, code: 0 }, 0, 0, 1)
     this.#places[0]!.set(keyOf(start), 0)
-    // Rooms by the number of deviations that lead to them; without that bound, one list.
+    // Room states are grouped by the number of deviations that lead to them. Without a bound on
+    // deviations there is only one group.
     const levels: number[][] = [[0]]
     for (let level = 0; level < levels.length; level++) {
-      // Rooms are added to the list while it is worked off.
+      // New states are appended to this list during the iteration.
       for (const at of levels[level]!) {
         const verdict = this.#visit(at)
         if (verdict !== null) return verdict === 'stopped' ? this.#report(null, false) : this.#report(verdict, false)
@@ -387,7 +424,7 @@ class Explorer {
     return this.#report(null, true)
   }
 
-  /** Judges a room. */
+  /** Checks the invariants in one room state, and whether the search must stop. */
   #visit(at: number): Counterexample | 'stopped' | null {
     const room = this.#roomAt(at)
     const broken = this.#broken(room)
@@ -400,7 +437,7 @@ class Explorer {
     return this.#graph.full || (at % ASK_EVERY === 0 && this.options.stop?.() === true) ? 'stopped' : null
   }
 
-  /** What a room does that keeps to the fair schedule; null: nothing more within the bounds. */
+  /** Returns the next step of the fair schedule, or null if none remains within the bounds. */
   #usualStep(at: number, room: Room): Choice | null {
     const { heights, slots } = this.options
     return this.#fairChoice(room, heights, START_MS + slots * SLOT_MS, this.#rooms.cut(at))
@@ -427,7 +464,11 @@ class Explorer {
     return successors
   }
 
-  /** @returns the place of a room that is new, -1 for one that is known, null when there is no more room */
+  /**
+   * Adds a room state to the list.
+   * @returns its index if it is new, -1 if it is known, or null if a limit on states has been
+   *   reached
+   */
   #meet(from: number, room: Room, cut: number, choice: Choice, deviations: number): number | null {
     this.#transitions++
     const depth = this.#rooms.depth(from) + 1
@@ -479,14 +520,17 @@ class Explorer {
     return steps.reverse()
   }
 
-  /** @returns the very same room when nothing changes */
+  /**
+   * Applies a choice.
+   * @returns the same object if the choice changes nothing
+   */
   #follow(room: Room, { seat, code }: Choice): Room {
     const before = room[seat]!
     const after = this.#graph.after(before, code)
     return after === before ? room : room.map(state => (state === before ? after : state))
   }
 
-  /** S1–S3, S5. */
+  /** Returns a violation of S1, S2, S3 or S5 in this room state, or null. */
   #broken(room: Room): { invariant: Explored; detail: string } | null {
     if (this.options.onlyForks !== true) for (const { problem } of room) if (problem !== null) return problem
     for (const { number, finals } of room) {
@@ -503,7 +547,7 @@ class Explorer {
     return null
   }
 
-  /** All that may happen now within the bounds. */
+  /** Returns every step that is possible in this room state within the bounds. */
   #choices(room: Room): Choice[] {
     const { heights, slots, crashes } = this.options
     const until = START_MS + slots * SLOT_MS
@@ -518,7 +562,7 @@ class Explorer {
         const step = this.#quorumFor(state, vote, who | (1 << LIAR), heights)
         if (step !== null) choices.push({ seat: state.number, code: codeOf(step) })
       }
-      // Who has passed the last height that is looked at has nothing to wait for.
+      // A replica that has passed the last explored height needs no more timers.
       if (state.wakeAt <= until && state.round <= heights) choices.push({ seat: state.number, code: codeOf({ do: 'timer' }) })
       if (mayCrash) choices.push({ seat: state.number, code: codeOf({ do: 'crash' }) })
     }
@@ -529,7 +573,7 @@ class Explorer {
     return this.#table.blocks[parent]!.height < heights ? this.#table.liarBlocks(parent) : []
   }
 
-  /** Blocks that this seat lacks and that some rule would look at. */
+  /** Returns the blocks that the replica lacks and that a rule would act on. */
   #arrivals(state: SeatState, blocks: readonly number[], heights: number): number[] {
     return blocks.filter(block => {
       const { height, parent } = this.#table.blocks[block]!
@@ -540,7 +584,7 @@ class Explorer {
     })
   }
 
-  /** Honest voters by vote. */
+  /** Maps each encoded vote to the bitmask of honest replicas that have cast it. */
   #votesIn(room: Room): Map<number, number> {
     const said = new Map<number, number>()
     for (const { number, votes } of room) for (const vote of votes) said.set(vote, (said.get(vote) ?? 0) | (1 << number))
@@ -554,11 +598,13 @@ class Explorer {
     return { do: 'votes', kind: (vote & 1) + 1, block, who }
   }
 
-  // --------------------------------------------------------------------------------------------------------------- progress
+  // -------------------------------------------------------------------------------------- liveness
 
   /**
-   * From here on the liar is silent and the network is fair: everything that an honest seat has said or heard reaches all, then clocks go on together. Something new must become final.
-   * @returns what stalls and how it came to that, or null
+   * Checks that a new block is finalised if, from this state on, the Byzantine replica is silent
+   * and the network is fair. A fair network delivers everything that an honest replica has sent or
+   * received to all replicas before it advances the clocks.
+   * @returns the violation and the steps that lead to it, or null
    */
   #stalls(room: Room): { problem: { invariant: Explored; detail: string }; story: string[] } | null {
     const path: number[] = []
@@ -587,11 +633,14 @@ class Explorer {
     return null
   }
 
-  /** The next step of a fair schedule: what has arrived anywhere arrives everywhere, and when all is quiet the clock that is due first goes on. */
+  /**
+   * Returns the next step of a fair schedule. Anything that one replica has is delivered to all
+   * connected replicas. When nothing is left to deliver, the earliest timer fires.
+   */
   #fairChoice(room: Room, heights: number, until: number, cut: number): Choice | null {
     const known = [...new Set(room.flatMap(({ blocks, made, finals }) => [...made, ...finals, ...blocks]))]
     const said = this.#votesIn(room)
-    // A certificate that is here holds, besides honest votes, at most the liar's.
+    // A certificate that a replica holds may include the Byzantine vote as well as honest votes.
     for (const { certificates } of room) for (const vote of certificates) said.set(vote, (said.get(vote) ?? 0) | (1 << LIAR))
     for (const state of room) {
       if ((cut >> state.number) & 1) continue
@@ -633,12 +682,18 @@ function keyOf(room: Room): number {
   return room.reduce((key, { id }) => key * MAX_SEAT_STATES + id, 0)
 }
 
-/** Follows the choices and judges every room that they lead to: S1–S3 and S5, and progress if asked. The first violation ends it. */
+/**
+ * Explores the reachable room states and checks S1, S2, S3, S5 and, if requested, L1 in each. Stops
+ * at the first violation.
+ */
 export function explore(options: ExploreOptions): ExploreReport {
   return new Explorer(options).run()
 }
 
-/** A report for a terminal. @param seconds wall time */
+/**
+ * Formats a report for the terminal.
+ * @param seconds the elapsed wall-clock time
+ */
 export function linesOf({ violation, ...report }: ExploreReport, seconds: number): string[] {
   const { states, seatStates, transitions, schedules, depth, exhausted, progressChecked, audited } = report
   const steps = violation === null ? [] : [`${violation.invariant}: ${violation.detail}`, ...violation.schedule.map((step, i) => `  ${i + 1}. ${step}`)]

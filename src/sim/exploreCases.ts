@@ -1,4 +1,7 @@
-/** What the explorer is run on: small cases of the real rules, and deliberate bugs that it must find. */
+/**
+ * Configurations for the model checker: small cases of the real rules, and deliberate bugs
+ * (mutants) that it must find.
+ */
 import { toHex } from '../core/bytes'
 import { certificateOf } from '../core/consensus/certificates'
 import { RankedRounds } from '../core/consensus/rankedRounds'
@@ -9,24 +12,30 @@ import { QUORUM } from './exploreSeat'
 import { MUTANTS } from './mutants'
 
 const NO_LIMIT = {
-  /** More steps than any schedule within the other bounds has. */
+  /** More steps than any schedule can have within the other bounds. */
   maxSteps: 1000,
-  /** Some four gigabytes; the cases below end long before. */
+  /** This many states take about 4 GB. The cases below finish long before that. */
   maxStates: 20_000_000
 }
 
-/** One height, clocks up to the second rank: every order of events there is. */
+/**
+ * Explores every schedule of one height, with clocks running up to the turn of the second-ranked
+ * proposer.
+ */
 export const ONE_HEIGHT: ExploreOptions = { heights: 1, slots: 1, crashes: 0, deviations: null, progress: 'every', ...NO_LIMIT }
 
-/** The same with a crash of any seat at any moment. */
+/** Like `ONE_HEIGHT`, but any one replica may crash once at any point. */
 export const ONE_CRASH: ExploreOptions = { ...ONE_HEIGHT, crashes: 1 }
 
-/** Two heights, clocks up to the third rank. @param deviations from a fair schedule */
+/**
+ * Explores two heights, with clocks running up to the turn of the third-ranked proposer.
+ * @param deviations the maximum number of deviations from a fair schedule
+ */
 export function twoHeights(deviations: number): ExploreOptions {
   return { heights: 2, slots: 2, crashes: 0, deviations, progress: 'drained', ...NO_LIMIT }
 }
 
-/** Takes half of the votes for a quorum. */
+/** A mutant that accepts half of the votes as a quorum. */
 class HalfIsEnough extends RankedRounds {
   override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
     const failure = super.addVote(vote)
@@ -51,10 +60,13 @@ export interface ExploreMutant {
 
 const roundsOf = (name: string): typeof RankedRounds | undefined => MUTANTS.find(mutant => mutant.name === name)?.rounds
 
-/** Seats 0 and 1 dislike each other's and seat 2's blocks; nobody lies. */
+/**
+ * Tastes that delay votes by three slots: replica 0 dislikes the blocks of replica 2, and replica 1
+ * dislikes those of replica 0.
+ */
 const tasteOf = (seat: number, proposer: number): number => ((seat === 0 && proposer === 2) || (seat === 1 && proposer === 0) ? 3 : 0)
 
-/** Each must be found, and with the fewest steps (or deviations) that it takes. */
+/** The model checker must find each of these bugs, with the fewest possible steps or deviations. */
 export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
   {
     name: 'finalise-always',
@@ -95,5 +107,8 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
   }
 ]
 
-/** With the same tastes the real rules go on (R8). */
+/**
+ * The real rules must stay live (R8) under the same tastes that stall the `taste-in-comparison`
+ * mutant.
+ */
 export const ONE_HEIGHT_WITH_TASTES: ExploreOptions = { ...ONE_HEIGHT, rules: { taste: tasteOf } }

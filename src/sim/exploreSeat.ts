@@ -1,6 +1,8 @@
 /**
- * One validator as the explorer sees it: the real `RankedRounds` on a real `BlockTree`, with the vote guard as its disk. `NodeCore` around it adds gossip and requests, which the
- * explorer replaces by its own choices; it would also cost milliseconds per start where a seat costs microseconds.
+ * Models one validator for the model checker. A replica runs the real `RankedRounds` on a real
+ * `BlockTree`, with the vote guard in place of a store. It omits `NodeCore`, whose gossip and
+ * requests are replaced by the model checker's choices, and which takes milliseconds rather than
+ * microseconds to start.
  */
 import { equalBytes, toHex, u32le } from '../core/bytes'
 import { BlockTree, genesisHeader, rootEntry } from '../core/chain/blockTree'
@@ -29,42 +31,53 @@ import { ExecutionMemo } from './executionMemo'
 import { MODEL_VRF } from './modelVrf'
 import { SIM_EPOCH_MS } from './simGenesis'
 
-/** Four seats, the last of which lies: n = 4, f = 1. */
+/** There are four replicas, and the last one is Byzantine (n = 4, f = 1). */
 export const SEATS = 4
 export const LIAR = 3
-/** Weight of a quorum of four. */
+/** The weight of a quorum among four replicas. */
 export const QUORUM = 3
-/** Short, so that a round starts soon after the one before; a slot is the longer wait. */
+/**
+ * The block interval is short so that each round starts soon after the previous one. A slot is much
+ * longer.
+ */
 const INTERVAL_MS = 100
 export const SLOT_MS = 1200
-/** Start of height 1. */
+/** The time at which height 1 starts. */
 export const START_MS = SIM_EPOCH_MS + INTERVAL_MS
-/** The line of height 1: the tastes of exploreCases.ts are about these places. */
+/**
+ * The required proposer ranking at height 1. The tastes in exploreCases.ts depend on this order.
+ */
 const FIRST_LINE: readonly number[] = [LIAR, 0, 2, 1]
-/** Salts tried until the first line is that one and the liar leads at the second height, too: one of ninety-six does. */
+/**
+ * Number of genesis salts to try. About one in 96 gives `FIRST_RANKING` and also ranks the
+ * adversary first at height 2.
+ */
 const MAX_SALTS = 2000
 
 const NO_SIGNATURE = new Uint8Array(64)
 
-/** What may be changed about the rules: a mutant. */
+/** Deviations from the real rules, used to define mutants. */
 export interface SeatRules {
   rounds?: typeof RankedRounds
-  /** The disk takes every promise. */
+  /** The store accepts every vote record without checking for conflicts. */
   blind?: boolean
-  /** A crash forgets all promises. */
+  /** A crash loses all vote records. */
   forgetful?: boolean
-  /** A promise to finalise reaches the disk without the certificate that ended its round. */
+  /** A finalise vote is stored without the certificate that ended its round. */
   losesCertificates?: boolean
   taste?: (seat: number, proposer: number) => number
 }
 
-/** What all seats of an exploration share. Blocks go by their number in `blocks`; 0 is genesis. */
+/**
+ * The keys, rules and blocks that all replicas in a search share. A block's id is its index in
+ * `blocks`, and 0 is genesis.
+ */
 export class Table {
   readonly rules: ChainRules
   readonly signers: readonly Signer[]
   readonly state: WorldState
   readonly blocks: BlockEntry[] = []
-  /** One more than the highest block: a seat may have entered that round. */
+  /** One above the height of the highest block, since a replica may have entered that round. */
   topHeight = 1
   readonly #ids = new Map<string, number>()
   readonly #made = new Map<string, number>()
@@ -81,7 +94,10 @@ export class Table {
     this.#keep(rootEntry(rules.networkId, genesisHeader(rules.genesis.time, state), state))
   }
 
-  /** A room of midnight's leader mode in which the liar leads first: it is strongest where it speaks first. */
+  /**
+   * Creates a network in midnight's leader mode in which the adversary is ranked first, where it
+   * can do the most harm.
+   */
   #network(): { rules: ChainRules; state: WorldState } {
     const module = familyModule('midnight')
     assert(module !== null, 'midnight is known')
@@ -148,7 +164,10 @@ export class Table {
     return this.#keys.indexOf(toHex(publicKey))
   }
 
-  /** An honest seat's block: one per parent, author and time. */
+  /**
+   * Returns the id of an honest replica's block. The block is built only once for each parent,
+   * proposer, rank and time.
+   */
   honestBlock(parent: number, author: number, turn: Turn, now: number): number {
     const key = `${parent}/${author}/${turn.rank}/${now}`
     let id = this.#made.get(key)
@@ -156,7 +175,7 @@ export class Table {
     return id
   }
 
-  /** The liar's two blocks on a parent. */
+  /** Returns the ids of the adversary's two conflicting blocks on a parent. */
   liarBlocks(parent: number): readonly number[] {
     let twins = this.#liarBlocks.get(parent)
     if (twins === undefined) {
@@ -173,7 +192,10 @@ export class Table {
     return twins
   }
 
-  /** @param kind VOTE_NOTARISE or VOTE_FINALISE. Nobody checks signatures here: ingress is not part of what is explored. */
+  /**
+   * Returns an unsigned vote. Signatures are not checked, because ingress is not part of the model.
+   * @param kind VOTE_NOTARISE or VOTE_FINALISE
+   */
   vote(kind: number, block: number, voter: number): Vote {
     const key = (block * 2 + (kind - 1)) * SEATS + voter
     let vote = this.#votes.get(key)
@@ -199,7 +221,7 @@ export function popcount(mask: number): number {
   return count
 }
 
-/** What may happen to a seat. `who`: a set of seats, bit by bit. */
+/** An event that a replica can process. `who` is a bitmask of the voting replicas. */
 export type Step = { do: 'block'; block: number } | { do: 'votes'; kind: number; block: number; who: number } | { do: 'timer' } | { do: 'crash' }
 
 export class Seat {
@@ -208,13 +230,16 @@ export class Seat {
   now = START_MS
   wakeAt = Infinity
   lives = 0
-  /** Everything it has ever signed, crash or not: what the checkers judge. */
+  /**
+   * Everything that the replica has ever signed, including before a crash. S5 is checked against
+   * this list.
+   */
   readonly signed: VoteRow[] = []
-  /** Final blocks by height. */
+  /** The ids of the final blocks, by height. */
   readonly finals: number[] = [0]
-  /** The first broken invariant that one seat shows by itself. */
+  /** The first violation that is visible within this replica alone. */
   problem: { invariant: 'S2' | 'S3' | 'S5'; detail: string } | null = null
-  /** What its disk holds. */
+  /** The stored vote records. These and the certificates below survive a crash. */
   #rows: VoteRow[] = []
   #proof: Certificate | null = null
   readonly #certificates: Certificate[] = []
@@ -236,7 +261,7 @@ export class Seat {
     return this.#tree
   }
 
-  /** What proves its newest final block. */
+  /** The certificate of the replica's newest final block. */
   get finalProof(): Certificate | null {
     return this.#proof
   }
@@ -274,7 +299,10 @@ export class Seat {
     this.#rounds.touch()
   }
 
-  /** Power off and on: what is left is the final chain, the votes on the disk, and the blocks that were stored with them. */
+  /**
+   * Simulates a crash and restart. Only the final chain, the stored votes, and the blocks and
+   * certificates stored with them survive.
+   */
   #restart(): void {
     this.lives++
     if (this.table.seatRules.forgetful === true) {
@@ -313,7 +341,8 @@ export class Seat {
       case 'finalised':
         return this.#finalised(action.finals, action.certificate)
       default:
-        // Evidence costs a deposit later; within two heights it decides nothing.
+        // Evidence is ignored. It costs the offender a deposit later, but has no effect within two
+        // heights.
         return
     }
   }
@@ -324,7 +353,10 @@ export class Seat {
     if (this.#promise({ kind: 'propose', height, hash, parent: parent.hash })) this.#addBlock(id)
   }
 
-  /** R6: the guard decides. What it admits is signed. */
+  /**
+   * Stores and signs a record if the vote guard admits it (R6).
+   * @returns false if the guard rejects it
+   */
   #promise(row: VoteRow): boolean {
     const rows = this.#rows.filter(old => old.height === row.height)
     if (this.table.seatRules.blind !== true && !admitVote(rows, this.finals.length - 1, row).ok) return false
@@ -339,7 +371,9 @@ export class Seat {
     this.#rounds.addVote(this.table.vote(row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE, this.table.idOf(row.hash), this.number))
   }
 
-  /** S5 over everything that this seat ever signed. */
+  /**
+   * Records a signature and checks it against everything that this replica has ever signed (S5).
+   */
   #sign(row: VoteRow): void {
     const clash = this.signed.find(old => {
       if (old.height !== row.height || old.hash === row.hash) return false
@@ -370,8 +404,10 @@ export class Seat {
   }
 
   /**
-   * All that its future depends on, in one line: two seats of one number with the same digest behave alike from here on (explore.test.ts). Left out is what no rule
-   * looks at while ranks decide: in which order blocks came, and whose votes made a certificate.
+   * Serialises everything that the replica's future behaviour depends on. Two replicas with the
+   * same number and digest behave identically from then on, which the search audits. The digest
+   * omits the arrival order of blocks and the voters of each certificate, because no rule reads
+   * them when voting is by rank.
    */
   digest(): string {
     const { table } = this
@@ -388,7 +424,7 @@ export class Seat {
       const record = this.#rounds.peek(height)
       if (entries.length === 0 && record === undefined) continue
       const entered = record?.enteredAt ?? null
-      // R2 asks whether a better block was here before the round began.
+      // R2 depends on whether a better block arrived before the round began.
       const early = (seenAt: number): string => (seenAt < (entered ?? this.now) ? '<' : '')
       const blocks = entries.map(({ hash, seenAt, invalid }) => `${table.idOf(hash)}${early(seenAt)}${invalid === null ? '' : '!'}`)
       parts.push(`h${height}`, blocks.sort().join())
@@ -396,7 +432,7 @@ export class Seat {
       parts.push(
         entered === null ? '-' : entered - START_MS,
         Number(record.left),
-        // In the order in which they came: the first one ends the round.
+        // Notarisations stay in arrival order, because the first one ends the round.
         ids(record.notarisations.keys()).join(),
         record.finalisation === null ? '' : table.idOf(toHex(record.finalisation.hash)),
         sorted(record.promised),

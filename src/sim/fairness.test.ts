@@ -1,4 +1,7 @@
-/** M033, V118: who makes the blocks of ten thousand heights, each made and executed by the real rules on the one before. */
+/**
+ * Tests that proposer selection is uniform over a chain of 10,000 blocks, each built and executed
+ * by the real rules.
+ */
 import { describe, expect, it } from 'vitest'
 import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { buildBlock } from '../core/chain/execute'
@@ -14,7 +17,10 @@ import { MODEL_VRF } from './modelVrf'
 
 const HEIGHTS = 10_000
 const AGENTS = 7
-/** χ² with 6 degrees of freedom exceeds this with probability 0.001. Keys and random function are fixed, so the test always comes out alike. */
+/**
+ * The critical value of χ² with 6 degrees of freedom at p = 0.001. The keys and the VRF are fixed,
+ * so the test is deterministic.
+ */
 const CRITICAL = 22.46
 
 function winsOf(family: string, mode: number): number[] {
@@ -36,13 +42,13 @@ function winsOf(family: string, mode: number): number[] {
   return wins
 }
 
-describe('fair over ten thousand blocks', () => {
+describe('proposer fairness over 10,000 blocks', () => {
   const lotteries = [
     ['midnight', 0, 'A'],
     ['midnight', 1, 'B'],
     ['vision', 0, 'fixed']
   ] as const
-  it.each(sampleOf(lotteries, 1))('%s, mode %i (%s)', (family, mode) => {
+  it.each(sampleOf(lotteries, 1))('%s in mode %i (%s) selects all agents about equally often', (family, mode) => {
     const wins = winsOf(family, mode)
     const expected = HEIGHTS / AGENTS
     expect(wins.reduce((sum, count) => sum + count, 0)).toBe(HEIGHTS)

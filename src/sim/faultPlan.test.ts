@@ -8,7 +8,7 @@ import type { Scenario } from './scenario'
 const scenario = (change: Partial<Scenario> & { seed: number }): Scenario => ({ ...STANDARD, nodes: 4, byzantine: 1, ...change })
 
 describe('planFaults', () => {
-  it('is a function of scenario and seed, passes its own check, and survives JSON', () => {
+  it('is deterministic, and produces a valid plan that survives a JSON round trip', () => {
     fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 1, max: 12 }), fc.nat(3), (seed, nodes, byzantine) => {
         const plan = planFaults(scenario({ seed, nodes, byzantine: Math.min(byzantine, nodes - 1) }))
@@ -20,14 +20,14 @@ describe('planFaults', () => {
     )
   })
 
-  it('a calm scenario has no faults; a rate above 0 brings at least one of its kind', () => {
+  it('plans nothing for a fault-free scenario, and at least one fault of each kind whose rate is above 0', () => {
     expect(planFaults(scenario({ ...CALM, seed: 1 }))).toEqual([])
     const rare = { partitionMilli: 1, clogMilli: 1, crashMilli: 1, wipeMilli: 1, freezeMilli: 1, clockMilli: 1 }
     const plan = planFaults(scenario({ ...CALM, ...rare, byzantine: 0, healAtMs: 30_000, seed: 1 }))
     expect(plan.map(({ kind }) => kind)).toEqual(['partition', 'clog', 'crash', 'wipe', 'freeze', 'clock'])
   })
 
-  it('liars begin to lie early, in the middle, late, or are liars from the start; the rest of the plan is the same', () => {
+  it('spreads the start of Byzantine behaviour over the whole run without changing the other faults', () => {
     const times = Array.from({ length: 60 }, (_, i) => {
       const [liar, ...others] = planFaults(scenario({ seed: i + 1 }))
       expect(others).toEqual(planFaults(scenario({ seed: i + 1, lateLiarMilli: 0 })).slice(1))
@@ -39,7 +39,7 @@ describe('planFaults', () => {
     for (const begin of [1, third, 2 * third]) expect(share(begin, begin + third)).toBeGreaterThan(5)
   })
 
-  it('nobody lies about states where nobody has the time to ask for one', () => {
+  it('uses every standard behaviour, but no snapshot attacks, since a standard run is too short for snapshot sync', () => {
     const lies = new Set(
       Array.from({ length: 200 }, (_, seed) => planFaults(scenario({ seed })).flatMap(fault => (fault.kind === 'liar' ? [fault.lie] : []))).flat()
     )
@@ -48,13 +48,13 @@ describe('planFaults', () => {
     expect(lies).not.toContain('stalledServer')
   })
 
-  it('an honest node forgets in the place of a liar whose votes can be counted on', () => {
+  it('wipes an honest node instead of a Byzantine node that votes reliably', () => {
     const wiped = planFaults(scenario({ seed: 5, liars: ['forge'], wipeMilli: 500 })).flatMap(fault => (fault.kind === 'wipe' ? [fault.node] : []))
     expect(new Set(wiped).size).toBe(1)
     expect(wiped).not.toContain(3)
   })
 
-  it('databases are wiped of liars who may not vote, and of so many honest nodes as f < n/3 has room for', () => {
+  it('wipes only unreliable Byzantine nodes and as many honest nodes as f < n/3 allows', () => {
     const wiped = (nodes: number, byzantine: number) => {
       const plan = planFaults(scenario({ seed: 5, nodes, byzantine, liars: ['silent'], wipeMilli: 500 }))
       return new Set(plan.flatMap(fault => (fault.kind === 'wipe' ? [fault.node] : [])))
@@ -82,11 +82,11 @@ describe('checkPlan', () => {
     ['kept, torn, lost', [{ kind: 'crash', node: 0, writes: 'half', at: 0, until: 1 }]],
     ['backup', [{ kind: 'wipe', node: 0, at: 0, until: 1 }]],
     ['rate', [{ kind: 'clock', node: 0, rateMilli: 1000, at: 0, until: 1 }]]
-  ])('refuses what is not %s', (_, plan) => {
+  ])('rejects %s', (_, plan) => {
     expect(() => checkPlan(plan, 4)).toThrow(/fault/)
   })
 
-  it('takes one of each kind', () => {
+  it('accepts one fault of each kind', () => {
     const plan = planFaults(scenario({ seed: 2, breakMilli: 50 }))
     const each = FAULT_KINDS.map(kind => plan.find(fault => fault.kind === kind)).filter((fault): fault is Fault => fault !== undefined)
     expect(checkPlan(each, 4)).toHaveLength(FAULT_KINDS.length)

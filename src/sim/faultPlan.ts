@@ -1,49 +1,71 @@
 /**
- * All that will go wrong in a run, planned from the seed before it starts: a list of events. So a failing run can be made smaller by leaving events out, and the few
- * that are left can be read, kept in a file and run again.
+ * Plans all faults of a run from its seed, as a list of events, before the run starts. A failing
+ * run can therefore be shrunk by removing events, and the remaining ones can be read, saved to a
+ * file and replayed.
  */
 import { Random, streams } from './random'
 import type { LiarKind, Scenario } from './scenario'
 import { LIAR_KINDS } from './scenario'
 
-/** What of the last writes a crash leaves: all, also those under way; those that had ended; only those that were known to be safe. A vote that was acknowledged always stays. */
+/**
+ * Which recent writes survive a crash. `kept` preserves all writes, even those in progress, `torn`
+ * preserves completed writes, and `lost` preserves only durable writes. An acknowledged vote always
+ * survives.
+ */
 export const WRITES = ['kept', 'torn', 'lost'] as const
 export type Writes = (typeof WRITES)[number]
 
-/** A span of virtual time, whole ms since the start. */
+/** An interval of virtual time, in whole milliseconds since the start of the run. */
 interface Span {
   at: number
   until: number
 }
 
-/** One event. Nodes go by their number. */
+/** One event in a fault plan. Nodes are identified by index. */
 export type Fault =
   | ({ kind: 'loss' | 'duplicate'; milli: number } & Span)
   | ({ kind: 'delay' | 'reorder'; milli: number; ms: number } & Span)
-  /** `both`: who reaches both sides; nobody when left out. `closesLinks`: the nodes know that the links across it are gone. */
+  /**
+   * `both` lists any nodes that can reach both sides. With `closesLinks`, the nodes are notified
+   * that their links across the partition have closed.
+   */
   | ({ kind: 'partition'; left: readonly number[]; oneWay: boolean; both?: readonly number[]; closesLinks?: boolean } & Span)
-  /** Null: from or to everybody. */
+  /**
+   * Holds back messages on a link until the span ends. A null `from` or `to` matches every node.
+   */
   | ({ kind: 'clog'; from: number | null; to: number | null } & Span)
   | ({ kind: 'crash'; node: number; writes: Writes } & Span)
-  /** `backup`: it comes back with what its disk held at its last start, else with nothing. */
+  /**
+   * The node restarts with an empty disk or, with `backup`, with the contents of its disk at its
+   * last start.
+   */
   | ({ kind: 'wipe'; node: number; backup: boolean } & Span)
   | ({ kind: 'freeze'; node: number } & Span)
   | ({ kind: 'clock'; node: number; rateMilli: number } & Span)
-  /** Everything to and from it takes so much longer. */
+  /** Adds `ms` of latency to every message to and from the node. */
   | ({ kind: 'slow'; node: number; ms: number } & Span)
-  /** These are off together and come back together. */
+  /** The nodes go offline together and return together. */
   | ({ kind: 'break'; nodes: readonly number[]; writes: Writes } & Span)
-  /** The first node's person anchors the room anew, where the node says that there is no quorum; with `ifPaused`, only once it reports a pause. */
+  /**
+   * The operator of node 0 forces a recovery checkpoint if that node reports no quorum. With
+   * `ifPaused`, the operator does so only if the node reports a pause.
+   */
   | { kind: 'anchor'; at: number; ifPaused?: boolean }
-  /** The authority crashes `afterMs` after its first call or checkpoint in the span and is off for `downMs`. With `restores` it returns on a backup. */
+  /**
+   * The authority crashes `afterMs` after its first call or checkpoint in the span and is off for
+   * `downMs`. With `restores` it returns on a backup.
+   */
   | ({ kind: 'interrupt'; on: 'call' | 'checkpoint'; afterMs: number; downMs: number; writes: Writes; restores: boolean } & Span)
-  /** Where people come and go (`visitors`), a node other than the first is there only while its page is open. */
+  /** In a `visitors` scenario, every node except node 0 is online only during its visits. */
   | ({ kind: 'visit'; node: number; writes: Writes } & Span)
-  /** Its person says goodbye; the page closes when the visit ends. */
+  /** The node sends a goodbye. It goes offline when its visit ends. */
   | { kind: 'goodbye'; node: number; at: number }
-  /** The lid is closed: the node stands still, has no links, and goes on where it was when the lid opens. */
+  /**
+   * The device is suspended. The node freezes and loses its links, then resumes with its memory
+   * intact.
+   */
   | ({ kind: 'sleep'; node: number } & Span)
-  /** Honest until then, and a liar to the end. */
+  /** The node is honest until `at`, and Byzantine for the remainder of the run. */
   | { kind: 'liar'; node: number; lie: LiarKind; at: number }
 
 export type FaultKind = Fault['kind']
@@ -63,36 +85,54 @@ export const FAULT_KINDS = [
   'anchor',
   'liar'
 ] as const satisfies readonly FaultKind[]
-/** Those of visitors/visits.ts, roomMix.ts and the lab, which `planFaults` does not plan. */
+/**
+ * Fault kinds that `planFaults` never produces. They come from visitor workloads, the room mix and
+ * the lab.
+ */
 const OTHER_KINDS = ['visit', 'goodbye', 'sleep', 'slow', 'interrupt'] as const satisfies readonly FaultKind[]
 
-/** Nothing goes wrong in the first second: nodes greet each other. */
+/** No random fault starts in the first second, so that the nodes can complete their handshakes. */
 const FIRST_FAULT_MS = 1000
-/** Longest partition: thirty slots, so that tentative chains grow on both sides. */
+/** The longest partition lasts about thirty slots, so that tentative chains grow on both sides. */
 const MAX_PARTITION_MS = 40_000
-/** Longest time that a link holds everything back: several retries of a request. */
+/** The longest clog of a link covers several retries of a request. */
 const MAX_CLOG_MS = 20_000
-/** Longest time that a node is off: some heights to catch up. */
+/** The longest downtime of a node leaves it several heights to catch up on. */
 const MAX_DOWN_MS = 20_000
-/** Longest freeze of a tab: longer than any timer of the core. */
+/** The longest freeze of a tab outlasts every timer in the core. */
 const MAX_FREEZE_MS = 15_000
-/** Longest time of a wrong clock: at a tenth it is then six seconds off, more than a slot and less than what healing is given. */
+/**
+ * The longest period of clock drift. At 10 % the clock ends up six seconds off, which is more than
+ * a slot but less than the time allowed for recovery.
+ */
 const MAX_CLOCK_MS = 60_000
-/** Longest break of those who leave together: ninety blocks, so that the room anchors or leaks meanwhile and its peers have states to fetch. */
+/**
+ * The longest group absence lasts ninety blocks, so that the room needs a checkpoint or a leak and
+ * the returning nodes have state to fetch.
+ */
 const MAX_BREAK_MS = 180_000
 /** When the operator of a restored authority checks for a pause, counted from the last fault. */
 const OPERATOR_LOOKS_MS = [20_000, 25_000, 30_000, 40_000, 50_000, 60_000]
-/** Largest error of a clock's rate, parts in 1000. */
+/** The largest drift of a clock, in parts per thousand. */
 const MAX_RATE_MILLI = 100
-/** Lies that leave the liar in its validator set, and its vote as good as an honest one. */
+/**
+ * Byzantine behaviours under which the node stays in the validator set and votes as reliably as an
+ * honest node.
+ */
 const VOTING_LIARS: readonly LiarKind[] = ['forge', 'height', 'replay', 'sybil', 'foreign', 'lyingSnapshot', 'stalledServer']
 
-/** Nodes of which fewer than a third of all may fail for good (lie, or have forgotten what they promised). */
+/**
+ * Returns f, the largest number of nodes below a third of all nodes. At most f nodes may be
+ * Byzantine or lose their vote records.
+ */
 function faultBudget(nodes: number): number {
   return Math.floor((nodes - 1) / 3)
 }
 
-/** The plan of a scenario: the same for the same scenario and seed. Every kind of fault that the scenario asks for happens at least once. */
+/**
+ * Plans the faults of a scenario deterministically from its seed. Every kind of fault that the
+ * scenario enables occurs at least once.
+ */
 export function planFaults(scenario: Scenario): Fault[] {
   const random = new Random(scenario.seed, streams.plan)
   const { nodes } = scenario
@@ -106,7 +146,10 @@ export function planFaults(scenario: Scenario): Fault[] {
   if (scenario.delayMilli > 0 && scenario.extraDelayMs > 0) faults.push({ kind: 'delay', milli: scenario.delayMilli, ms: scenario.extraDelayMs, ...always })
   if (scenario.reorderMilli > 0) faults.push({ kind: 'reorder', milli: scenario.reorderMilli, ms: 2 * scenario.latencyMs[1], ...always })
 
-  /** One draw per second of the faulty phase, and one for sure. */
+  /**
+   * Starts a fault with the given probability in each second before the network heals, and at least
+   * once overall.
+   */
   const happen = (milli: number, longest: number, make: (span: Span) => Fault | null): void => {
     if (milli <= 0) return
     const span = (at: number): Span => ({ at, until: Math.min(healAt, at + random.between(Math.floor(longest / 40), longest)) })
@@ -159,7 +202,8 @@ export function operatorAfterRestore(faults: FaultPlan, healAt: number): Fault[]
 }
 
 /**
- * Who comes back needs somebody who knows how the room went on, so the first node never leaves.
+ * Plans periods in which groups of nodes are offline. Node 0 never leaves, because returning nodes
+ * need a peer to sync from.
  */
 function breaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number): Fault[] {
   const random = new Random(seed, streams.breaks)
@@ -174,7 +218,7 @@ function breaks({ seed, nodes, breakMilli, leakAfter }: Scenario, healAt: number
   return faults
 }
 
-/** The last `byzantine` of the nodes. */
+/** Assigns a behaviour and a start time to each of the last `byzantine` nodes. */
 export function planLiars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli, virtualMs }: Scenario, random: Random): Fault[] {
   const times = new Random(seed, streams.lieTimes)
   return Array.from({ length: byzantine }, (_, i) => {
@@ -184,8 +228,10 @@ export function planLiars({ seed, nodes, byzantine, liars: kinds, lateLiarMilli,
 }
 
 /**
- * A validator that has lost its promises abstains up to the height it had voted at. With f others whose votes cannot be counted on, its missing vote can hold up a height for
- * ever. So only those forget, and so many honest nodes as the third has room for.
+ * Chooses the nodes whose storage may be wiped. A validator that has lost its vote records abstains
+ * up to the height at which it last voted. If f other validators are also unreliable, its missing
+ * vote can block that height permanently. The candidates are therefore the unreliable Byzantine
+ * nodes, plus as many honest nodes as the fault budget still allows.
  */
 function mayForget({ nodes, byzantine }: Scenario, faults: readonly Fault[], random: Random): number[] {
   const forgetful = faults.flatMap(fault => (fault.kind === 'liar' && !VOTING_LIARS.includes(fault.lie) ? [fault.node] : []))
@@ -194,9 +240,9 @@ function mayForget({ nodes, byzantine }: Scenario, faults: readonly Fault[], ran
   return forgetful
 }
 
-// -------------------------------------------------------------------------------------------------------------- for files
+// ----------------------------------------------------------------------- formatting and validation
 
-/** One line for people. */
+/** Formats a fault as one human-readable line. */
 export function describeFault(fault: Fault): string {
   const seconds = (ms: number): string => (ms / 1000).toFixed(3)
   const span = 'until' in fault ? `${seconds(fault.at)}–${seconds(fault.until)} s` : `from ${seconds(fault.at)} s`
@@ -206,7 +252,10 @@ export function describeFault(fault: Fault): string {
   return `${span} ${fault.kind} ${rest.join(', ')}`
 }
 
-/** @returns why this is no event of a run with so many nodes, or null */
+/**
+ * Validates one event for a run with `nodes` nodes.
+ * @returns the reason why it is invalid, or null
+ */
 function wrong(value: unknown, nodes: number): string | null {
   if (typeof value !== 'object' || value === null) return 'an event is an object'
   const fault = value as Record<string, unknown>
@@ -259,7 +308,10 @@ function wrong(value: unknown, nodes: number): string | null {
   }
 }
 
-/** @throws Error with a sentence for people when a value from a file is no plan for so many nodes */
+/**
+ * Validates a fault plan that was read from a file.
+ * @throws Error with a user-facing message if it is not a valid plan for `nodes` nodes
+ */
 export function checkPlan(value: unknown, nodes: number): FaultPlan {
   if (!Array.isArray(value)) throw new Error('A fault plan is a list of events.')
   value.forEach((fault, i) => {

@@ -1,40 +1,49 @@
-/** Carries out a fault plan: what each event does when it begins and when it ends. Everything has ended when the plan's last event has. */
+/**
+ * Executes a fault plan by applying each event when it begins and undoing it when it ends. No fault
+ * remains active after the plan's last event has ended.
+ */
 import type { Fault, FaultPlan, Writes } from './faultPlan'
 import { fairWeather } from './network'
 import type { SimNetwork, Weather } from './network'
 
 export type Interrupt = Extract<Fault, { kind: 'interrupt' }>
 
-/** What a fault may do to a simulation. Nodes go by their number, times are virtual. */
+/**
+ * The operations that faults perform on a simulation. Nodes are identified by index, and all times
+ * are virtual.
+ */
 export interface FaultTarget {
   readonly network: SimNetwork
-  /** The virtual time of a moment of the plan. */
+  /**
+   * Converts a time in the plan, which is relative to the start of the run, to absolute virtual
+   * time.
+   */
   timeOf(ms: number): number
-  /** @returns false when it was off already */
+  /** @returns false if the node was already off */
   switchOff(node: number, writes: Writes): boolean
   switchOn(node: number): void
   wipe(node: number, backup: boolean): void
   freeze(node: number, until: number): void
-  /** Null: the clock is set right. */
+  /** Sets the drift of the node's clock. Null resynchronises the clock. */
   drift(node: number, rateMilli: number | null): void
-  /** The room's authority anchors it anew, if its node knows of no quorum. */
+  /** Makes the authority force a recovery checkpoint if its node sees no quorum. */
   anchor(ifPaused: boolean): void
   /** Closes the links between these nodes and the others. @returns a function that reopens them */
   closeLinks(left: readonly number[]): () => void
-  /** From now on it lies. */
+  /** Makes the node start its Byzantine behaviour. */
   corrupt(node: number): void
-  /** Its person says goodbye. */
+  /** Makes the node send a goodbye. */
   leave(node: number): void
-  /** Its person never comes back. */
+  /** Records that the node has left permanently. */
   forget(node: number): void
-  /** Its lid is closed until then, and opens at `wake`. */
+  /** Suspends the node's device until the given time. Call `wake` to resume it. */
   sleep(node: number, until: number): void
   wake(node: number): void
 }
 
 export class Faults {
   readonly #active = new Set<number>()
-  /** What is to be undone at the end, by event. */
+  /** The function that undoes each active fault, by its index in the plan. */
   readonly #undo = new Map<number, () => void>()
   #baseLossMilli = 0
 
@@ -43,7 +52,7 @@ export class Faults {
     readonly target: FaultTarget
   ) {}
 
-  /** Loss besides the plan's, for people who turn a knob; chance in 1000. */
+  /** Sets a base rate of message loss that is independent of the plan, for interactive controls. */
   setLoss(milli: number): void {
     this.#baseLossMilli = milli
     this.#setWeather()
@@ -69,7 +78,7 @@ export class Faults {
         return
       }
       case 'interrupt':
-        // It waits for `takeInterrupt`.
+        // An interrupt has no effect until `takeInterrupt` claims it.
         return
       case 'clog':
         return target.network.clog(fault.from, fault.to, target.timeOf(fault.until))
@@ -84,7 +93,8 @@ export class Faults {
       case 'anchor':
         return target.anchor(fault.ifPaused === true)
       case 'wipe':
-        // Whoever is off already comes back when that other fault ends, with an empty disk.
+        // If another fault has already switched the node off, it restarts with the wiped disk when
+        // that fault ends.
         if (target.switchOff(fault.node, 'kept')) this.#undo.set(index, () => target.switchOn(fault.node))
         return target.wipe(fault.node, fault.backup)
       case 'freeze':
@@ -110,7 +120,10 @@ export class Faults {
     }
   }
 
-  /** The authority has sent a call or made a checkpoint. @returns the fault that waited for it, once */
+  /**
+   * Claims the active interrupt, if any, that waits for the call or checkpoint that the authority
+   * has just made. Each interrupt is returned only once.
+   */
   takeInterrupt(on: Interrupt['on']): Interrupt | null {
     for (const index of this.#active) {
       const fault = this.plan[index]!
@@ -141,7 +154,10 @@ export class Faults {
     if (isWeather(this.plan[index]!)) this.#setWeather()
   }
 
-  /** Several at once: the worst of each kind holds. */
+  /**
+   * Recomputes the network conditions. When faults of the same kind overlap, the highest rate
+   * applies.
+   */
   #setWeather(): void {
     const weather: Weather = { ...fairWeather, lossMilli: this.#baseLossMilli }
     for (const index of this.#active) {

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Seeds of long runs (`npm run sim:long`) in which something was wrong once, of the nodes or of the checkers, under all faults of the standard scenario. */
+/**
+ * Regression seeds from long runs (`npm run sim:long`) of the standard scenario with all faults.
+ * Each seed once exposed a bug in the nodes or in the checkers.
+ */
 import { expect, it } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -23,6 +26,6 @@ const FOUND = [
   ['a forgotten anchor, whose block votes have made final since, is no anchor', 'vision', 20050]
 ] as const
 
-it.each(FOUND)('%s (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
+it.each(FOUND)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {
   expect(broken(platform, { family, seed, ...(rules && { rules }), blockIntervalMs, virtualMs: 600_000, healAtMs: 420_000 })).toBeNull()
 })

@@ -1,6 +1,7 @@
 /**
- * `npm run fuzz -- --inputs 100000 --seed 1`: hands random and damaged bytes to every decoder that reads what others wrote. Each must answer with a value or with a
- * typed failure, never throw, accept one spelling only, and be quick. A finding prints the command that repeats it.
+ * Fuzzes every decoder of untrusted data with random and corrupted bytes: `npm run fuzz -- --inputs
+ * 100000 --seed 1`. A decoder must quickly return a value or a typed failure, never throw, and
+ * accept only the canonical encoding. Each finding is printed with a command that reproduces it.
  */
 import { parseArgs } from 'node:util'
 import { equalBytes, toHex } from '../core/bytes'
@@ -19,34 +20,46 @@ import { decodeMessage, encodeMessage, MESSAGES } from '../core/wire'
 import type { MessageName } from '../core/wire'
 import { Random } from './random'
 
-/** No input may take longer: a peer could hold up the page with it. */
+/** Time limit for decoding one input. A peer could use a slower input to block the page. */
 const SLOW_MS = 10
-/** A pause of the garbage collector is not the input's fault: only an input that is slow this often in a row counts. */
+/**
+ * An input counts as slow only after this many slow attempts in a row, to rule out garbage
+ * collection pauses.
+ */
 const SLOW_REPEATS = 3
-/** Findings printed in full; more of them say nothing new. */
+/**
+ * Number of findings that are printed. Further findings rarely add information and are only
+ * counted.
+ */
 const MAX_PRINTED = 10
-/** Valid samples kept for each decoder, to damage. */
+/** Number of valid samples per decoder from which corrupted inputs are derived. */
 const SAMPLES = 64
 
 const NAMES = Object.keys(MESSAGES) as MessageName[]
-/** The three doors of ingress, and the kinds that each lets in. */
+/** The message kinds that each ingress channel accepts: gossip, requests and replies. */
 const DOORS = [
   NAMES.filter(name => MESSAGES[name].id < 32),
   NAMES.filter(name => MESSAGES[name].id >= 32 && MESSAGES[name].id < 64),
   NAMES.filter(name => MESSAGES[name].id >= 64)
 ]
-/** Values of the fuzzer's network: real signatures, real states. */
+/** A test network that supplies samples with real signatures and states. */
 const network = createNetwork(4)
 
 interface Target {
   name: string
-  /** Valid bytes to start from. */
+  /** Returns a valid encoding to start from. */
   sample(random: Random): Uint8Array
-  /** Reads `bytes`, as the product does; this is timed. @returns the judge, who is not: null when all is well, else what is wrong. A throw is a finding, too */
+  /**
+   * Decodes `bytes` as production code does. This call is timed, and an exception counts as a
+   * finding.
+   * @returns an untimed check that returns a description of the problem, or null
+   */
   read(bytes: Uint8Array): () => string | null
 }
 
-/** A value must encode to the very bytes it came from; a failure must have a code. */
+/**
+ * Checks that a decoded value re-encodes to the same bytes, or that a failure has an error code.
+ */
 function judged(bytes: Uint8Array, result: { ok: true; again: Uint8Array } | { ok: false; code: string }): string | null {
   if (!result.ok) return result.code === '' ? 'a failure without a code' : null
   return equalBytes(result.again, bytes) ? null : 'two spellings of one value'
@@ -93,7 +106,7 @@ const genesisTarget: Target = {
   }
 }
 
-/** Payloads are decoded by the rules of their kind. */
+/** Fuzzes transaction payloads, which each transaction kind decodes with its own rule. */
 const transactionTarget: Target = {
   name: 'transaction payload',
   sample(random) {
@@ -114,7 +127,7 @@ const transactionTarget: Target = {
 
 const [finalState, manifest] = [network.tree.final.state!, manifestOf(network.tree.final.state!)]
 
-/** What names the parts of a state: whatever opens is the manifest of that very state. */
+/** Fuzzes snapshot manifests. Only the genuine manifest of the expected state may be accepted. */
 const manifestTarget: Target = {
   name: 'manifest of a state',
   sample: () => manifest.bytes,
@@ -134,7 +147,10 @@ const chunkTarget: Target = {
   }
 }
 
-/** A snapshot of a store, opened as a tree. What opens must have a root, its agents and its sets. */
+/**
+ * Fuzzes stored states. A state that decodes must form a tree with the right root, its agents and
+ * its validator sets.
+ */
 const snapshotTarget: Target = {
   name: 'state snapshot',
   sample: random => (random.chance(500) ? network.tree.final.state!.encode() : block.state!.encode()),
@@ -170,7 +186,10 @@ const TARGETS: Target[] = [
   nameTarget
 ]
 
-/** Flips, cuts, doubles and overwrites; lengths and offsets of SSZ get extreme values now and then. */
+/**
+ * Returns a corrupted copy with bytes flipped, overwritten, copied, appended or truncated. It
+ * sometimes writes extreme 32-bit values to target SSZ lengths and offsets.
+ */
 function damaged(bytes: Uint8Array, random: Random): Uint8Array {
   let copy: Uint8Array = bytes.slice()
   for (let times = random.between(1, 4); times > 0 && copy.length > 0; times--) {
@@ -190,12 +209,15 @@ function inputOf(samples: readonly Uint8Array[], random: Random): Uint8Array {
   const way = random.below(10)
   if (way === 0) return random.bytes(random.below(300))
   const sample = random.pick(samples)
-  // The kind byte stays, so that noise gets past the first door.
+  // Keep the kind byte, so that the random bytes reach the decoder for that kind.
   if (way === 1) return Uint8Array.of(sample[0] ?? 0, ...random.bytes(random.below(300)))
   return way === 2 ? sample : damaged(sample, random)
 }
 
-/** Wall time or processor time, whichever is less: on a busy machine a process waits, and the collector works on other threads. */
+/**
+ * Decodes one input and measures the lesser of wall-clock time and CPU time. Wall-clock time is
+ * inflated on a busy machine, and CPU time by garbage collection on other threads.
+ */
 function timed(target: Target, bytes: Uint8Array): { wrong: string | null; ms: number } {
   const before = process.cpuUsage()
   const begun = performance.now()
@@ -210,7 +232,10 @@ function timed(target: Target, bytes: Uint8Array): { wrong: string | null; ms: n
   }
 }
 
-/** @returns the fastest of up to SLOW_REPEATS readings, so that only the input itself is blamed */
+/**
+ * Tests one input. A slow input is retried up to `SLOW_REPEATS` times in total, and the fastest
+ * attempt counts.
+ */
 function judge(target: Target, bytes: Uint8Array): { wrong: string | null; ms: number } {
   let best = timed(target, bytes)
   for (let i = 1; i < SLOW_REPEATS && best.wrong === null && best.ms > SLOW_MS; i++) {
@@ -254,7 +279,7 @@ const started = performance.now()
 const share = Math.ceil(inputs / targets.length)
 let ran = 0
 for (const target of targets) {
-  // Each decoder has a history of its own, so that --only repeats it.
+  // Each decoder has its own random stream, so that --only reproduces the same inputs.
   const random = new Random(seed * 1000 + TARGETS.indexOf(target))
   const samples = Array.from({ length: SAMPLES }, () => target.sample(random))
   for (let i = 0; i < share; i++) {

@@ -1,6 +1,7 @@
 /**
- * A message on its way within one process. The reader is handed the very value that the writer laid down, so nobody reads it out of bytes again; that both come to the same
- * is for the codec's own tests to say. Most of what nodes tell each other they know already: a part whose signatures have held once is not judged a second time.
+ * Passes a message between simulated nodes as an object, without encoding and decoding it. The
+ * codec's own tests show that a round trip would give the same value. Most messages repeat parts
+ * that nodes already have, so a part whose signatures were verified once is not verified again.
  */
 import { fail, ok } from '../core/result'
 import type { Result } from '../core/result'
@@ -9,14 +10,14 @@ import type { Message, MessageOf } from '../core/wire'
 import { checksOf } from '../node/peers/ingress'
 import type { Opened, Readable, Refusal } from '../node/peers/ingress'
 
-/** Parts of messages whose signatures have held, in one simulation. */
+/** The message parts whose signatures have been verified in one simulation. */
 export type Proven = WeakSet<object>
 
 export class Handed<N extends Message['kind']> implements Readable<N> {
   readonly size: number
   readonly decoded: Result<MessageOf<N>>
   #opened: Opened<N> | Refusal | null = null
-  /** Parts that nobody had looked at when the message was opened. */
+  /** The parts that had not been verified when the message was opened. */
   #unproven: object[] = []
 
   constructor(
@@ -25,7 +26,7 @@ export class Handed<N extends Message['kind']> implements Readable<N> {
     readonly proven: Proven
   ) {
     this.size = messageSize(message)
-    // As the codec would have it; the byte that names the kind does not count.
+    // Apply the same size limit as the codec, which excludes the leading kind byte.
     this.decoded = this.size - 1 > MESSAGES[message.kind].maxBytes ? fail('too-large', `${this.size} bytes`) : ok(message)
   }
 
@@ -49,7 +50,7 @@ export class Handed<N extends Message['kind']> implements Readable<N> {
     return false
   }
 
-  /** All signatures have held. */
+  /** Records that all signatures in the message are valid. */
   admitted(): void {
     for (const part of this.#unproven) this.proven.add(part)
     this.#unproven = []

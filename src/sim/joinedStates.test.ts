@@ -10,7 +10,7 @@ const state = genesisState(new Simulation({ ...STANDARD, seed: 1, nodes: 4, byza
 const manifest = manifestOf(state)
 const copy = () => [manifest.bytes.slice(), state.root.slice(), new Map(manifest.places.map(place => [place.root, chunkOf(state, place)])), new StateIndex()]
 
-it('S8: the same bytes are joined once, and whatever differs from them is found out all the same', () => {
+it('reuses the result for identical bytes, and still rejects a changed manifest, root or chunk (S8)', () => {
   const [{ root }] = manifest.places
   const spoilers = [
     ([bytes]) => (bytes[0] ^= 1),

@@ -1,10 +1,16 @@
-/** S8 for many disks: a hundred nodes keep the same snapshot, and to compare its bytes is cheaper than to hash them again. */
+/**
+ * Speeds up the S8 check in large rooms. Many nodes store the same snapshot, and comparing its
+ * bytes is cheaper than hashing them again.
+ */
 import { equalBytes } from '../core/bytes'
 import type { Result } from '../core/result'
 import { joinState } from '../core/state/chunks'
 import type { WorldState } from '../core/state/worldState'
 
-/** @returns a `joinState` that gives the same state again for the very bytes that it has joined last */
+/**
+ * Returns a `joinState` that reuses its last successful result when it is called with identical
+ * bytes.
+ */
 export function joiningOnce(): typeof joinState {
   let last: { manifest: Uint8Array; root: Uint8Array; chunks: [string, Uint8Array][]; state: Result<WorldState> } | null = null
   return (manifest, root, chunks, index) => {

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** R13, R14: people join a room together, on machines so busy that the server has not heard them yet when it counts on their votes. */
+/**
+ * Tests recovery (R13, R14) when visitors join together on machines so slow that the server needs
+ * their votes before it has received their presence messages.
+ */
 import { expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
@@ -13,7 +16,7 @@ import { SIM_EPOCH_MS, Simulation } from './simulation'
 const fast = createNodeFast()
 const LOOK_MS = 500
 
-/** A server and four people, who register by themselves. */
+/** Creates a room with a server and four visitors who register themselves. */
 function room(seed: number, family: string, more: Partial<Scenario>): Simulation {
   return new Simulation(
     {
@@ -35,9 +38,9 @@ function room(seed: number, family: string, more: Partial<Scenario>): Simulation
   )
 }
 
-/** @returns the longest time between two final blocks at the server, virtual ms */
+/** Returns the longest interval between two final blocks at the server, in virtual milliseconds. */
 function longestPause(seed: number, family: string): number {
-  // So late that a height which a promise speaks of may be final when the disk comes to it.
+  // Storage is so slow that a height may already be final when its vote record is written.
   const simulation = room(seed, family, { openMarkMs: 3000, latencyMs: [2, 2500], clockOffsetMs: 20 })
   const start = simulation.now
   const rises = [start]
@@ -52,13 +55,16 @@ function longestPause(seed: number, family: string): number {
   return Math.max(...[...rises, simulation.now].map((time, i, all) => time - (all[i - 1] ?? time)))
 }
 
-// Who has answered a call that was taken back, or whose disk refused the answer, must speak again: else such a room stands still until the two minutes of R14 are over.
-it.each([1, 3, 8, 9, 31, 37])('goes on within moments (seed %i)', seed => {
+// A validator must vote again after answering a recovery call that was withdrawn, or after its
+// store rejected the answer. Otherwise the room stalls until the two-minute timeout of R14 expires.
+it.each([1, 3, 8, 9, 31, 37])('pauses only briefly when visitors on slow machines join together (seed %i)', seed => {
   for (const family of ['chaos', 'vision']) expect(longestPause(seed, family), family).toBeLessThan(25_000)
 })
 
-// The new seats begin before everybody's first presence has come. Who has answered a call keeps silent until the authority says more: if it were gone by then, the four who are here would wait for it.
-it.each([4, 13, 26])('calls nobody to rest because seats begin (seed %i)', seed => {
+// New validators enter the set before all their first presence messages have arrived. The authority
+// must not start a recovery for this reason. Validators that answer its call abstain until it
+// responds, so all four would stall if it then went offline.
+it.each([4, 13, 26])('does not ask validators to abstain just because new validators enter the set (seed %i)', seed => {
   for (const family of ['midnight', 'chaos']) {
     const simulation = room(seed, family, { openMarkMs: 300, latencyMs: [2, 400] })
     const people = [1, 2, 3, 4]
@@ -80,7 +86,7 @@ it.each([4, 13, 26])('calls nobody to rest because seats begin (seed %i)', seed 
   }
 })
 
-it('says whom it waits for where the authority has called and gone, and goes on once that is back', () => {
+it('reports that it is waiting for an authority that went offline during a recovery, and resumes when it returns', () => {
   const simulation = room(1, 'midnight', {})
   const [server, ...people] = [0, 1, 2, 3, 4]
   const core = (node: number) => simulation.nodes[node]!.core
@@ -90,7 +96,7 @@ it('says whom it waits for where the authority has called and gone, and goes on 
     expect(isSo()).toBe(true)
   }
   until(() => core(1).rounds.setAt(core(1).tree.final.height + 1)?.weights.size === 5 && simulation.now > SIM_EPOCH_MS + 20_000)
-  // Without a goodbye.
+  // These two validators leave without a goodbye.
   for (const sleeper of [3, 4]) simulation.crash(sleeper, null)
   until(() => [1, 2].every(node => core(node).rounds.rest !== null))
   simulation.crash(server!, null)

@@ -1,4 +1,7 @@
-/** One simulated run with the settings that a lab, a benchmark or a comparison of engines wants: the same scenario on every platform, from a few numbers. */
+/**
+ * Builds a scenario from a few settings for the lab, benchmarks and engine comparisons. The same
+ * settings give the same scenario on every platform.
+ */
 import type { SimRun } from '../bridge/api'
 import { familyModule } from '../core/families/registry'
 import { fail, ok } from '../core/result'
@@ -6,14 +9,16 @@ import type { Result } from '../core/result'
 import { CALM, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
-/** Most nodes of one run in the page: gossip here is n² messages. */
+/**
+ * Limit on the nodes of a run in the browser, because the number of gossip messages grows as n².
+ */
 const MAX_LAB_NODES = 200
-/** Longest virtual time of such a run: a day. */
+/** A run may cover at most one day of virtual time. */
 const MAX_LAB_SECONDS = 86_400
-/** Part of a run with faults after which they stop, in 1000. */
+/** Faults stop after this fraction of the run, in parts per thousand. */
 const FAULTY_MILLI = 700
 
-/** @returns `bad-run` with the reason for settings that make no run */
+/** @returns the scenario, or a `bad-run` failure with the reason if the settings are invalid */
 export function labScenario(run: SimRun): Result<Scenario> {
   const { family, seed, nodes, virtualSeconds, byzantine = 0, faults = false } = run
   const module = familyModule(family)

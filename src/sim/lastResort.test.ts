@@ -1,4 +1,7 @@
-/** R1: rooms that are left by all whom their family asks for go on. */
+/**
+ * Tests that a room keeps finalising when no remaining node meets its family's conditions for
+ * proposing (R1).
+ */
 import { describe, expect, it } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -13,8 +16,8 @@ function room(family: string, nodes: number): Simulation {
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finalOf = ({ nodes }: Simulation): number => nodes.at(-1)!.core.tree.final.height
 
-describe('R1: the last resort', () => {
-  it('chaos: the only producer crashes, and the others are a quorum', () => {
+describe('last-resort proposers (R1)', () => {
+  it('chaos: keeps finalising when the only producer crashes and the other nodes form a quorum', () => {
     const simulation = room('chaos', 4)
     simulation.runUntil(at(10))
     for (const resting of [1, 2, 3]) simulation.submit(resting, { kind: 'produce', on: false })
@@ -25,7 +28,7 @@ describe('R1: the last resort', () => {
     expect(finalOf(simulation)).toBeGreaterThan(before + 3)
   })
 
-  it('vision: the only member leaves, and can come back', () => {
+  it('vision: keeps finalising when the only member leaves and then rejoins', () => {
     const simulation = room('vision', 1)
     simulation.runUntil(at(10))
     simulation.submit(0, { kind: 'leave' })

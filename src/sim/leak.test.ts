@@ -1,5 +1,9 @@
 /** @module-tag slow */
-/** R12: a room without an authority that loses more than a third of its set for good, and what its way out costs (docs/PROTOCOL "A leak"). */
+/**
+ * Tests the inactivity leak (R12 in docs/PROTOCOL.md), by which a room without an authority
+ * recovers from permanently losing more than a third of its validators, and the limits of its
+ * safety.
+ */
 import { describe, expect, it } from 'vitest'
 import { RULES_VERSION, STATE_VERSION } from '../core/state/version'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -11,7 +15,7 @@ import { Violation } from './violation'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 const LEAK = 40
-/** Heights of 2 s: what a leak lasts at least, ms. */
+/** The minimum duration of a leak, at 2 s per height. */
 const LEAK_MS = LEAK * 2000
 
 function room(change: Partial<Scenario> & { seed: number }, leakAfter = LEAK): Simulation {
@@ -21,7 +25,10 @@ function room(change: Partial<Scenario> & { seed: number }, leakAfter = LEAK): S
 const at = (seconds: number): number => SIM_EPOCH_MS + seconds * 1000
 const finals = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
-/** Runs until this time. @returns the invariant that broke, or null */
+/**
+ * Runs the simulation until the given time.
+ * @returns the violated invariant, or null
+ */
 function brokenBy(simulation: Simulation, seconds: number): string | null {
   try {
     simulation.runUntil(at(seconds))
@@ -32,8 +39,8 @@ function brokenBy(simulation: Simulation, seconds: number): string | null {
   }
 }
 
-describe('R12: a leak', () => {
-  it('a room of seven that loses three for good goes on by itself after the leak; without one it does not', () => {
+describe('inactivity leak (R12)', () => {
+  it('recovers a room that permanently loses three of seven validators, which stays stalled without a leak', () => {
     const [leaking, standing] = [room({ seed: 1 }), room({ seed: 1 }, 0)]
     for (const simulation of [leaking, standing]) {
       simulation.runUntil(at(40))
@@ -51,7 +58,7 @@ describe('R12: a leak', () => {
     expect(leaking.nodes[0]!.core.stalled).toBe(false)
   })
 
-  it('L3: who was away comes back over the stretch that nobody voted on, and gets a seat again', () => {
+  it('lets a returning node sync across the blocks without certificates and become a validator again (L3)', () => {
     const simulation = room({ seed: 2 })
     simulation.runUntil(at(40))
     for (const gone of [4, 5, 6]) simulation.crash(gone, null)
@@ -64,7 +71,7 @@ describe('R12: a leak', () => {
     expect(rounds.setAt(rounds.round)!.weights.size).toBe(7)
   })
 
-  it('S1: whoever returns to a room that has gone on and pruned joins it and does not leak by itself, although more return than have stayed', () => {
+  it('makes a returning majority join the chain that continued and was pruned, instead of starting its own leak (S1)', () => {
     for (const [nodes, stay] of [
       [5, [1, 3]],
       [3, [1]]
@@ -81,7 +88,7 @@ describe('R12: a leak', () => {
     }
   })
 
-  it('R6: those who are left may crash in the middle of it and come back', () => {
+  it('completes even if the remaining nodes crash and restart during the leak (R6)', () => {
     const simulation = room({ seed: 3 })
     simulation.runUntil(at(40))
     for (const gone of [4, 5, 6]) simulation.crash(gone, null)
@@ -93,7 +100,7 @@ describe('R12: a leak', () => {
     expect(Math.min(...finals(simulation).slice(0, 4))).toBeGreaterThan(finals(simulation)[4]! + LEAK + 20)
   })
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('a partition that is shorter than the leak stays safe, whatever its sides: seed %i', seed => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('stays safe in any partition that is shorter than the leak period (seed %i)', seed => {
     const told: string[] = []
     const simulation = room({ seed, lossMilli: 30, delayMilli: 50, healAtMs: 100_000, virtualMs: 160_000 })
     Object.assign(simulation.observer, { event: (_: number, { kind }: { kind: string }) => told.push(kind) })
@@ -104,7 +111,8 @@ describe('R12: a leak', () => {
     simulation.heal(cut)
     const apart = Math.min(...finals(simulation))
     expect(brokenBy(simulation, 110), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
-    // Ten seconds after the last loss all are together again, and from then on no interval is lost.
+    // Ten seconds after message loss ends, all nodes have converged. From then on, every block
+    // interval must produce a final block.
     const together = Math.min(...finals(simulation))
     expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
     expect(brokenBy(simulation, 160), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
@@ -112,7 +120,7 @@ describe('R12: a leak', () => {
     expect(Math.min(...finals(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
   })
 
-  it('S1: where both sides of a partition wait for longer, only the one with more than half goes on; by older rules a third did, and there were two chains', () => {
+  it('lets only the majority continue in a long partition, whereas the older one-third rule forks (S1)', () => {
     const apart = (rules: number): string | null => {
       const simulation = room({ seed: 4, nodes: 5, rules })
       simulation.runUntil(at(20))
@@ -122,7 +130,7 @@ describe('R12: a leak', () => {
     expect([apart(STATE_VERSION), apart(RULES_VERSION)]).toEqual(['S1', null])
   })
 
-  it('who has left by a goodbye is not missed: three of seven go on', () => {
+  it('does not count validators that sent a goodbye as missing, so that three of seven can continue', () => {
     const simulation = room({ seed: 6 })
     simulation.runUntil(at(40))
     for (const gone of [3, 4]) simulation.submit(gone, { kind: 'leave' })
@@ -133,7 +141,7 @@ describe('R12: a leak', () => {
     expect(finals(simulation)[0]).toBeGreaterThan(held! + LEAK + 20)
   })
 
-  it('one that is cut off from six never makes a chain of its own final: it holds no third, and comes back to theirs', () => {
+  it('never lets one isolated node of seven finalise its own chain, and the node rejoins after the partition', () => {
     const simulation = room({ seed: 5 })
     simulation.runUntil(at(20))
     const cut = simulation.split([0])
@@ -146,14 +154,14 @@ describe('R12: a leak', () => {
     expect(Math.max(...finals(simulation)) - finals(simulation)[0]!).toBeLessThanOrEqual(1)
   })
 
-  it.each([1, 2, 3, 4])('where it is healed while one side has begun to leak, no two blocks of a height are final: seed %i', seed => {
+  it.each([1, 2, 3, 4])('does not fork when a partition heals just after one side has started to leak (seed %i)', seed => {
     const begun = new Set<boolean>()
-    // Three of five hold no quorum, two of five hold a third.
+    // Three of five nodes are not a quorum, and two of five are more than a third.
     const simulation = room({ seed, nodes: 5, rules: STATE_VERSION })
     Object.assign(simulation.observer, { event: (node: number, { kind }: { kind: string }) => (kind === 'leaked' ? begun.add(node < 2) : undefined) })
     simulation.runUntil(at(20))
     const cut = simulation.split([0, 1])
-    // One side sleeps for a while, so that the other is first.
+    // One side is offline for a while, so that the other side leaks first.
     for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
     let now = 20_000
     while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** The stated limit of the leak (R12): it is safe only while no member is on both sides of a partition. */
+/**
+ * Demonstrates the documented limit of the inactivity leak (R12): it is safe only while no member
+ * takes part on both sides of a partition.
+ */
 import { expect, it } from 'vitest'
 import { defaultRoom } from './testing/defaultRoom'
 

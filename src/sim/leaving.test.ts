@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** R13, R14: a server and visitors vote; the visitors leave as people do; whoever comes next finds a room that is alive. */
+/**
+ * Tests that a room with a server and voting visitors stays live for the next visitor after the
+ * others leave (R13, R14).
+ */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
 import { VerificationCache } from '../core/crypto/verificationCache'
@@ -11,7 +14,10 @@ import { Simulation } from './simulation'
 
 const fast = createNodeFast()
 
-/** One founder, and visitors who register by themselves. The last of them comes when the others have gone. */
+/**
+ * Creates a room with one founder and visitors who register themselves. One extra visitor stays
+ * offline, to join after the others have left.
+ */
 function openRoom(seed: number, visitors: number) {
   const simulation = new Simulation(
     {
@@ -33,7 +39,10 @@ function openRoom(seed: number, visitors: number) {
   const final = () => nodes[0]!.core.tree.final.height
   const voters = () => nodes[0]!.core.rounds.setAt(final() + 1)?.weights.size
   const pass = (ms: number) => simulation.runUntil(simulation.now + ms)
-  /** @returns ms until this many more blocks are final at the server */
+  /**
+   * Runs until the server has finalised `blocks` more blocks.
+   * @returns the elapsed virtual milliseconds
+   */
   const untilFinal = (blocks: number, atMost = 200_000) => {
     const [from, since] = [final(), simulation.now]
     while (final() < from + blocks && simulation.now < since + atMost) pass(100)
@@ -52,7 +61,7 @@ const WAYS = {
 }
 
 describe.each(Object.entries(WAYS))('visitors who %s', (way, leave) => {
-  it.each([1, 2, 3])('one by one leave a room that goes on (seed %i)', seed => {
+  it.each([1, 2, 3])('do not stall the room when they leave one by one (seed %i)', seed => {
     const { simulation, voters, pass, untilFinal } = openRoom(seed, 4)
     pass(60_000)
     expect(voters()).toBe(5)
@@ -83,11 +92,12 @@ describe.each(Object.entries(WAYS))('visitors who %s', (way, leave) => {
   })
 })
 
-it.each([1, 2, 3, 4, 5, 6])('a server that is started anew while it asks who is still there goes on as soon as it is back (seed %i)', seed => {
+it.each([1, 2, 3, 4, 5, 6])('resumes promptly after the server restarts in the middle of a recovery call (seed %i)', seed => {
   const { simulation, pass, untilFinal } = openRoom(seed, 4)
   pass(60_000)
   for (const node of [3, 4]) simulation.crash(node, null)
-  // Those who are left have promised to rest by then, one time or another.
+  // By the time of at least one of these restarts, the remaining validators have signed
+  // abstentions.
   for (let again = 0; again < 3; again++) {
     pass(2500 + 700 * seed)
     simulation.crash(0, null)
@@ -97,7 +107,7 @@ it.each([1, 2, 3, 4, 5, 6])('a server that is started anew while it asks who is 
   expect(untilFinal(2)).toBeLessThan(30_000)
 })
 
-it('P118: a server that is gone for good loses its seat, and then three of the four visitors are enough', () => {
+it('removes a permanently offline server from the validator set, after which three of the four visitors are a quorum', () => {
   const { simulation, pass } = openRoom(5, 4)
   const { tree, rounds } = simulation.nodes[1]!.core
   const voters = () => rounds.setAt(tree.final.height + 1)?.weights.size
@@ -112,7 +122,7 @@ it('P118: a server that is gone for good loses its seat, and then three of the f
   expect(tree.final.height).toBeGreaterThan(height + 3)
 })
 
-it('with --anchor-after, a room of rules 3 that its voters have left restarts for the next visitor and upgrades its rules', () => {
+it('with --anchor-after, restarts an abandoned room with rules version 3 for the next visitor and upgrades its rules', () => {
   const simulation = new Simulation(
     {
       ...STANDARD,
@@ -140,7 +150,7 @@ it('with --anchor-after, a room of rules 3 that its voters have left restarts fo
   pass(50_000)
   expect(core.tree.final.height).toBeGreaterThan(stoodAt + 5)
   expect(core.tree.final.state!.rulesVersion).toBe(RULES_VERSION)
-  // The visitor has a vote again, by the epochs of an old room.
+  // The visitor becomes a validator again, after the epochs of the older rules have passed.
   pass(60_000)
   expect(simulation.nodes[4]!.core.tree.final.height).toBeGreaterThan(core.tree.final.height - 3)
 })

@@ -18,8 +18,8 @@ function crowd(change: Partial<Scenario> & { seed: number }, lights: number, lia
   return { simulation, crowd: new LightCrowd(simulation, lights, new Set(liars), check => verifier.verify(check), new Random(change.seed, 9)) }
 }
 
-describe('light nodes in the simulator (T045, T060, F-29)', () => {
-  it.each([1, 2, 3])('seed %i: with three of four peers lying to them under every fault they accept only what is final', seed => {
+describe('light nodes in the simulator', () => {
+  it.each([1, 2, 3])('accept only final data under all faults while three of four peers forge replies (seed %i)', seed => {
     const { simulation, crowd: lights } = crowd({ seed, byzantine: 1, virtualMs: 150_000, healAtMs: 90_000 }, 3, [0, 1, 3])
     const report = lights.runUntil(SIM_EPOCH_MS + 150_000)
     expect(report.wrong).toEqual([])
@@ -30,10 +30,10 @@ describe('light nodes in the simulator (T045, T060, F-29)', () => {
     for (const { core } of lights.lights) expect(core.head.height).toBeGreaterThan(final - 20)
   })
 
-  it('follows a room whose validator sets change by tens', () => {
+  it('follow a room through at least ten validator set changes', () => {
     const change = { seed: 5, ...CALM, nodes: 6, heartbeatTtl: 8, minCommittee: 2, epochLength: 2, lookahead: 1, virtualMs: 600_000 }
     const { simulation, crowd: lights } = crowd(change, 2, [2])
-    // Somebody falls asleep and comes back, in turn: the set is another one every few epochs.
+    // Three nodes take turns going offline, so that the validator set changes every few epochs.
     for (let round = 0; round < 12; round++) {
       const asleep = 3 + (round % 3)
       simulation.crash(asleep, 20_000, 'kept')
@@ -43,7 +43,7 @@ describe('light nodes in the simulator (T045, T060, F-29)', () => {
     expect(lights.report.changes).toBeGreaterThanOrEqual(10)
   })
 
-  it('does not change the history of the full nodes', () => {
+  it('do not change the history of the full nodes', () => {
     const change = { seed: 4, virtualMs: 60_000, healAtMs: 40_000 }
     const alone = new Simulation({ ...STANDARD, nodes: 4, byzantine: 0, ...change }, platform)
     alone.runUntil(SIM_EPOCH_MS + 60_000)

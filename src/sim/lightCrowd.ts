@@ -1,6 +1,8 @@
 /**
- * Light nodes beside a simulation of full ones, and liars among those who serve them. The light nodes are the very class that runs in a tab; they only read what full nodes have, so a run with them
- * has the same history as one without. A checker of its own compares every head and every value that a light node accepts with the final chain.
+ * Runs light nodes alongside a simulation of full nodes, some of which send them forged replies.
+ * The light nodes use the same class as a browser tab. They only read from the full nodes, so they
+ * do not change the history of the run. Every head and value that a light node accepts is checked
+ * against the final chain.
  */
 import { equalBytes, hexOf } from '../core/bytes'
 import { isLastOfEpoch } from '../core/consensus/validatorSet'
@@ -24,30 +26,37 @@ import type { Random } from './random'
 import type { SimNode, Simulation } from './simulation'
 
 /**
- * What a liar answers instead: a damaged copy; a chain of validators that it has invented, which holds together by itself; what was true long ago; or what somebody else was told.
+ * The replies that a Byzantine server can send instead of the honest one:
+ * - `damaged`: a corrupted copy
+ * - `invented`: a self-consistent state that is signed by fake validators
+ * - `stale`: the oldest remembered reply
+ * - `other`: a random remembered reply, usually to a different request
  */
 const LIES = ['damaged', 'invented', 'stale', 'other'] as const
 type Lie = (typeof LIES)[number]
 
-/** Keys of a liar's own validators: enough for a committee. */
+/** Number of fake validator keys, enough to form a committee. */
 const INVENTED_VALIDATORS = 4
-/** Steps of the light nodes between two looks at the simulation, virtual ms. */
+/** The light nodes are stepped at this interval of virtual time. */
 const STEP_MS = 250
-/** Answers that a liar remembers. */
+/** Number of past replies that Byzantine servers retain for replay. */
 const REMEMBERED_ANSWERS = 64
 
 interface Light {
   core: LightCore
   ingress: Ingress
   wakeAt: number
-  /** Members of the newest head's set. */
+  /** The validators of the newest head, as a sorted and joined list of keys. */
   members: string
 }
 
-/** What a light node holds to be so, until an honest full node has come to that height. */
+/**
+ * A claim that a light node has accepted. It is checked once an honest full node has finalised its
+ * height.
+ */
 interface Held {
   height: number
-  /** @returns what is wrong with it, or null */
+  /** @returns a description of the mismatch, or null */
   judge: (final: Final) => string | null
 }
 
@@ -58,21 +67,24 @@ interface Final {
 }
 
 export interface CrowdReport {
-  /** Heads that were accepted, and how often the validator set had changed from one to the next. */
+  /**
+   * `heads` counts the accepted heads, and `changes` counts the validator set changes between
+   * consecutive heads.
+   */
   heads: number
   changes: number
-  /** Proved values that were accepted. */
+  /** The number of proved values that were accepted. */
   values: number
-  /** Answers that liars gave. */
+  /** The number of replies that Byzantine servers tried to forge. */
   lies: number
-  /** What a light node accepted although it is not so; empty, or the rules are broken. */
+  /** Descriptions of false claims that a light node accepted. Any entry is a safety violation. */
   wrong: string[]
 }
 
 export class LightCrowd {
   readonly lights: Light[] = []
   readonly report: CrowdReport = { heads: 0, changes: 0, values: 0, lies: 0, wrong: [] }
-  /** By height, from honest nodes. */
+  /** The blocks that honest full nodes have finalised, by height. */
   readonly #final = new Map<number, Final>()
   #held: Held[] = []
   readonly #remembered: Uint8Array[] = []
@@ -81,9 +93,10 @@ export class LightCrowd {
   readonly #queue: { at: number; run: () => void }[] = []
 
   /**
-   * @param count of light nodes
-   * @param liars numbers of the simulated nodes that lie to light ones, whatever they are to the others
-   * @param verify decides signatures
+   * @param count the number of light nodes
+   * @param byzantineServers the indices of the full nodes that forge replies to light nodes,
+   *   however they behave towards other full nodes
+   * @param verify verifies a signature
    */
   constructor(
     private readonly simulation: Simulation,
@@ -105,7 +118,7 @@ export class LightCrowd {
     this.#give(this.lights.at(-1)!, { type: 'links', peers: this.simulation.nodes.map(({ index }) => String(index)) })
   }
 
-  /** Lets simulation and light nodes run together. */
+  /** Advances the simulation and the light nodes together until `time`. */
   runUntil(time: number): CrowdReport {
     while (this.simulation.now < time) {
       this.simulation.runUntil(Math.min(time, this.simulation.now + STEP_MS))
@@ -116,7 +129,7 @@ export class LightCrowd {
     return this.report
   }
 
-  // -------------------------------------------------------------------------------------------------------------- the checker
+  // --------------------------------------------------------------------------------------- checker
 
   #noteFinals(): void {
     for (const node of this.simulation.nodes) {
@@ -159,7 +172,7 @@ export class LightCrowd {
     this.#held.push({ height, judge })
   }
 
-  // ------------------------------------------------------------------------------------------------------------ light nodes
+  // ----------------------------------------------------------------------------------- light nodes
 
   #give(light: Light, input: LightInput): void {
     const before = light.core.registry
@@ -201,7 +214,7 @@ export class LightCrowd {
     return this.#lie(node, opened.message, honest, this.#draw.pick(LIES))
   }
 
-  // ----------------------------------------------------------------------------------------------------------------- liars
+  // -------------------------------------------------------------------------------- forged replies
 
   #lie(node: SimNode, message: MessageOf<RequestName>, honest: Uint8Array, lie: Lie): Uint8Array {
     this.#remembered.push(honest)
@@ -211,7 +224,11 @@ export class LightCrowd {
     return lie === 'stale' ? this.#remembered[0]! : this.#draw.pick(this.#remembered)
   }
 
-  /** A state in which the liar's own keys validate and somebody is rich, certified by those very keys: everything fits together, but it does not link. */
+  /**
+   * Forges a state with fake validators and an inflated balance, certified by those same
+   * validators. The reply is self-consistent, but does not link to the light node's trusted header
+   * chain.
+   */
   #inventedAnswer(node: SimNode, message: MessageOf<RequestName>): Uint8Array | null {
     const { final } = node.core.tree
     const { epochLength, lookahead } = this.simulation.genesis
@@ -235,7 +252,7 @@ export class LightCrowd {
     return message.kind === 'stateHeaderRequest' ? encodeMessage('stateHeaderReply', { headers: [shown] }) : this.#inventedProof(node, message, shown)
   }
 
-  /** An honest proof under the invented header. */
+  /** Attaches the forged header to an honest proof. */
   #inventedProof(node: SimNode, message: MessageOf<RequestName>, header: StateHeader): Uint8Array | null {
     if (message.kind !== 'proofRequest') return null
     const { proof } = proofReply(node.core, message.value.subject)

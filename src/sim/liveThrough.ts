@@ -1,4 +1,7 @@
-/** Runs a room to its end, or until it is dead, and tells how it lived. What breaks a bound of its life (L5–L8) is noted and the run goes on; any other violation ends it. */
+/**
+ * Runs a room until the scenario ends or the room is dead, and reports its availability. Violations
+ * of L5–L8 are recorded and the run continues, whereas any other violation ends it.
+ */
 import { shouldStartNewRoom } from '../node/recovery/newRoomPolicy'
 import type { RoomFigures } from './roomWatch'
 import type { Run } from './runFile'
@@ -11,37 +14,47 @@ import type { Invariant } from './violation'
 import { NewcomerWatch } from './visitors/newcomerWatch'
 import { nextRoom } from './visitors/visitedRoom'
 
-/** A room without a final block for so long is dead, ms. */
+/** A room counts as dead after this long without a new final block. */
 const DEAD_AFTER_MS = 300_000
-/** How often the room is checked for death, pauses and newcomers, virtual ms. */
+/** The room is checked for stalls and newcomers at this interval of virtual time. */
 const STEP_MS = 1000
 const BOUNDS: readonly Invariant[] = ['L5', 'L6', 'L7', 'L8']
 
 export interface RoomReport extends RoomFigures {
   seed: number
-  /** The final heights of all its rooms, added up. */
+  /** The sum of the final heights of the original room and all its replacements. */
   finalHeight: number
   virtualMs: number
   /** How often the server replaced a paused room. */
   newRooms: number
-  /** The longest time from a visitor's arrival to its registration in a final block, or to its departure without one. */
+  /**
+   * The longest time from a visitor's arrival to its registration in a final block, or to its
+   * departure without one.
+   */
   longestWaitMs: number
-  /** When it died, virtual ms since the start; null: it lives. */
+  /**
+   * When the room's last, unrecovered stall began, in virtual milliseconds since the start. Null if
+   * the room is still live.
+   */
   diedAtMs: number | null
-  /** How often the authority has anchored it. */
+  /** The number of recovery checkpoints that the authority issued. */
   anchors: number
-  /** Nodes that told their people that the anchored room is not theirs. */
+  /** How often a node rejected a recovery checkpoint and warned its user. */
   alarms: number
-  /** The first of each invariant that broke, in the order in which they did. */
+  /** The first violation of each invariant, in order of occurrence. */
   failures: readonly Failed[]
 }
 
-/** With visitors, the server replaces a paused room as an unattended one does. @returns the last room */
+/**
+ * Runs the scenario. If it has visitors, a paused room is replaced with a new one, as on an
+ * unattended server.
+ * @returns the simulation of the last room and a report on all rooms
+ */
 export function liveThrough(run: Run, platform: SimPlatform): { simulation: Simulation; report: RoomReport } {
   const failures: Failed[] = []
   const counts = { anchors: 0, alarms: 0, newRooms: 0, finalHeight: 0, peopledMs: 0, quietMs: 0, longestMs: 0 }
   const newcomers = new NewcomerWatch()
-  /** When the current room was opened, ms since the start of the first. */
+  /** When the current room was opened, in milliseconds since the first room started. */
   let openedAt = 0
   const elapsed = (): number => openedAt + simulation.now - SIM_EPOCH_MS
   const note = ({ invariant, message }: Violation): void => {

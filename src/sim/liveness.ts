@@ -1,6 +1,7 @@
 /**
- * The promises about progress (L1–L4), judged by what is final and when, never by what a node says about itself. They hold after the last fault only; the
- * allowances are stated here.
+ * Checks the liveness invariants L1–L4 and defines their tolerances. The checks use only which
+ * blocks were finalised and when, never a node's report about itself. The invariants apply only
+ * after the last fault has ended.
  */
 import { toHex } from '../core/bytes'
 import type { Transaction } from '../core/schema'
@@ -9,66 +10,92 @@ import type { Effect } from '../node/messages'
 import type { NodeCore } from '../node/nodeCore'
 import { Violation } from './violation'
 
-/** After the last fault: nodes come back, fetch what they missed, agree on a round, and the slots that grew shrink again. ms */
+/**
+ * Grace period after the last fault, in which nodes restart, catch up and agree on a round, and
+ * lengthened slots shrink again.
+ */
 const SETTLE_MS = 60_000
 /**
- * L2: a valid transaction of an honest sender is final within so many blocks that were made after it, and after the last fault. Its first copies may be lost to a liar's block, then it
- * is handed to peers directly. Blocks that became final later but were there before do not count.
+ * L2 requires a valid transaction from an honest sender to be final within this many blocks. Only
+ * blocks that were proposed after both its submission and the last fault count. The margin allows
+ * for the first copies being lost to a Byzantine block, after which the sender submits it directly
+ * to peers.
  */
 export const INCLUSION_HEIGHTS = 10
-/** L3: heights that an honest node may stand behind where the first stood a slot ago: messages under way, and a certificate that makes several heights final at once. */
+/**
+ * L3 lets an honest node be this far behind the highest final height of one slot ago. It allows for
+ * messages in flight and for a certificate that finalises several heights together.
+ */
 const MAX_LAG = 3
-/** Largest taste, slots, while finality does not lag by more than a round (R8). */
+/** The largest taste delay, which applies while finality lags by at most one round (R8). */
 const MAX_TASTE = 7
-/** Rounds in a row that tastes alone can keep from becoming final: 7, 7 and 3 slots. The 1 slot that is left then lets no worse rank go first. */
+/**
+ * Number of consecutive rounds that tastes alone can keep from finalising, with delays of 7, 7 and
+ * 3 slots. The next delay, 1 slot, is too short for a worse rank to go first.
+ */
 const TASTED_ROUNDS = 3
 
-/** What the rules of a run allow for. */
+/** The parameters of a run that determine how quickly it must finalise. */
 export interface Pace {
   slotMs: number
   blockIntervalMs: number
-  /** How many nodes lie. */
   liars: number
-  /** Nodes have tastes. */
+  /** True if nodes delay their votes by taste. */
   taste: boolean
-  /** How long a leak takes (R12), ms; 0: there are none. Who has leaked further than the others votes for nothing until they are there: one more leak may be due. */
+  /**
+   * The duration of an inactivity leak (R12), or 0 if leaks are disabled. A node that has leaked
+   * further than its peers does not vote until they catch up, so one more leak may be needed.
+   */
   leakMs: number
-  /** Slots until the family's first proposer has its turn, at worst; those of tastes not counted. */
+  /** The worst-case number of slots before the first proposer's turn, excluding taste delays. */
   turnSlots: number
 }
 
-/** A round in which every liar is drawn before the first honest node, and everybody has the largest taste that is left. The last slot is for the messages. */
+/**
+ * Returns the worst-case duration of a round, in which all Byzantine nodes rank before the first
+ * honest node and every vote has the largest remaining taste delay. One extra slot allows for
+ * message latency.
+ */
 function roundMs({ slotMs, blockIntervalMs, liars, taste, turnSlots }: Pace, lag: number): number {
   const tasteSlots = taste ? Math.floor(MAX_TASTE / 2 ** Math.max(0, lag - 1)) : 0
   return blockIntervalMs + slotMs * 1.5 ** Math.max(0, lag - 2) * (turnSlots + liars + tasteSlots + 1)
 }
 
-/** L1: the longest silence between two final blocks. Tastes spoil some rounds, each liar one more, and the next one is final; slots grow meanwhile as PROTOCOL says. */
+/**
+ * Returns the longest interval between two final blocks that L1 allows. Tastes waste several rounds
+ * and each Byzantine node one more, and the following round must finalise. Slots lengthen meanwhile
+ * as described in docs/PROTOCOL.md.
+ */
 export function patienceMs(pace: Pace): number {
   return pace.leakMs + Array.from({ length: TASTED_ROUNDS + pace.liars + 1 }, (_, lag) => roundMs(pace, lag)).reduce((sum, ms) => sum + ms, 0)
 }
 
-/** A time without a new final block at one node, virtual ms since the start. */
+/**
+ * A period in which one node finalised no block. `from` is in virtual milliseconds since the start.
+ */
 interface Silence {
   node: number
   from: number
   ms: number
 }
 
-/** How long honest nodes went without a new final block, from when the network had healed on. */
+/**
+ * Tracks the longest time that an honest node has gone without a new final block since the network
+ * healed.
+ */
 export class SilenceWatch {
   readonly #lastFinal = new Map<number, number>()
   #longest: Silence = { node: 0, from: 0, ms: 0 }
 
   constructor(readonly healAtMs: number) {}
 
-  /** This node has made something final. */
+  /** Records that a node has finalised a block. */
   final(node: number, now: number): void {
     this.#longest = this.longest([node], now)
     this.#lastFinal.set(node, now)
   }
 
-  /** The longest silence so far, those of these nodes that go on now included. */
+  /** Returns the longest stall so far, including the ongoing stalls of the given nodes. */
   longest(nodes: readonly number[], now: number): Silence {
     let longest = this.#longest
     for (const node of nodes) {
@@ -81,18 +108,24 @@ export class SilenceWatch {
 
 export interface Progress {
   pace: Pace
-  /** Virtual ms since the network healed. */
+  /** The virtual time that has passed since the network healed. */
   calmMs: number
-  /** The longest since then, of all honest nodes. */
+  /** The longest stall at any honest node since the network healed. */
   silence: Silence
-  /** Heights that were final when the last fault ended. */
+  /** The final height when the last fault ended. */
   finalAtHeal: number
-  /** Heights that were final somewhere one slot ago. Certificates need a moment to arrive, and one may make many tentative heights final at once. */
+  /**
+   * The highest final height at any node one slot ago. Nodes are compared with this older value
+   * because certificates take time to arrive and can finalise many heights together.
+   */
   settled: number
   honest: readonly { index: number; final: number }[]
 }
 
-/** @throws Violation L1, L3 */
+/**
+ * @throws Violation if finality stalled or was too slow (L1), or if an honest node has not caught
+ *   up (L3)
+ */
 export function demandLiveness({ pace, calmMs, silence, finalAtHeal, settled, honest }: Progress): void {
   const seconds = (ms: number): string => (ms / 1000).toFixed(1)
   const top = Math.max(...honest.map(node => node.final))
@@ -105,27 +138,40 @@ export function demandLiveness({ pace, calmMs, silence, finalAtHeal, settled, ho
   if (late !== undefined) throw new Violation('L3', `node ${late.index} stands at ${late.final}, the others stood at ${settled} a slot ago`)
 }
 
-/** L2: follows the transactions of honest senders that were valid when they were handed in. */
+/**
+ * Checks L2 by tracking the transactions of honest senders that were valid when they were
+ * submitted.
+ */
 export class InclusionWatch {
   readonly #waiting = new Map<string, { height: number; at: number; sender: number; nonce: number; madeSince: number }>()
-  /** Heights that the slowest one took so far. */
+  /** The largest number of heights that a transaction has taken to become final. */
   slowest = 0
   included = 0
 
-  /** @param senderOf index of the node that signed a transaction, -1: none */
+  /**
+   * @param senderOf returns the index of the node that signed a transaction, or -1 if no node did
+   */
   constructor(readonly senderOf: (transaction: Transaction) => number) {}
 
-  /** A node has taken an own transaction while the highest head stood there. @param at virtual time, ms since 1970 */
+  /**
+   * Starts tracking a transaction that a node has submitted.
+   * @param height the highest head at the time of submission
+   * @param at the virtual time as Unix milliseconds
+   */
   submitted(id: string, sender: number, nonce: number, height: number, at: number): void {
     this.#waiting.set(id, { height, at, sender, nonce, madeSince: 0 })
   }
 
-  /** Nothing is promised any more for what waits now. */
+  /** Stops tracking all pending transactions, so that L2 no longer applies to them. */
   forget(): void {
     this.#waiting.clear()
   }
 
-  /** @param madeAt by the block's own time, ms since 1970. @throws Violation L2 */
+  /**
+   * Processes a newly finalised block.
+   * @param madeAt the block's timestamp as Unix milliseconds
+   * @throws Violation (L2) if a transaction has waited too long
+   */
   finalBlock(height: number, madeAt: number, transactions: readonly Transaction[]): void {
     if (this.#waiting.size === 0) return
     for (const transaction of transactions) {
@@ -136,7 +182,8 @@ export class InclusionWatch {
       this.included++
       this.#waiting.delete(id)
     }
-    // After a crash a node has forgotten what it sent and may sign another transaction with the same nonce. The chain takes one of the two; the other is void.
+    // A node forgets its pending transactions in a crash and may sign another with the same nonce.
+    // The chain includes only one of them, so stop tracking the other.
     for (const [id, { sender, nonce }] of this.#waiting) {
       if (transactions.some(other => other.nonce === nonce && this.senderOf(other) === sender)) this.#waiting.delete(id)
     }
@@ -149,10 +196,13 @@ export class InclusionWatch {
 }
 
 /**
- * L4: in a calm network no step towards finality waits for a timer. Timers say when a block's time has come; a vote for the best block, a certificate and a final block
- * follow from messages. Only where blocks are shown before their time (spacetime) the vote comes at that time, and not a moment later. `effects` are those of a tick.
- * @param now by the room's clock as the node knows it: that is what it goes by
- * @throws Violation L4
+ * Checks L4: in a fault-free network, no step towards finality waits for a timer. Timers only
+ * trigger proposals, whereas messages trigger the vote for the best block, certificates and
+ * finalisation. The exception is spacetime, which announces blocks early, so that the vote must be
+ * cast exactly when the block's time arrives.
+ * @param effects the effects of one timer tick
+ * @param now the node's estimate of the room's clock, which its timing is based on
+ * @throws Violation (L4)
  */
 export function demandNoTimer(node: number, core: NodeCore, effects: readonly Effect[], now: number): void {
   for (const effect of effects) {

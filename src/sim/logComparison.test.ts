@@ -22,7 +22,7 @@ it.each([
   ['a longer log', [header, first, second, third, third], '', false, '1 lines of the log differ'],
   ['a changed log of an earlier release', [legacyHeader, first, third], '', true, 'earlier recovery rules'],
   ['a truncated log of an earlier release', [legacyHeader, third], '{"t"', false, 'cut short']
-])('judges %s', (_, lines, unterminated, isAccepted, message) => {
+])('reports the right result for %s', (_, lines, unterminated, isAccepted, message) => {
   const log = new LogComparison(file(lines, unterminated))
   for (const event of events) log.compare(event)
   const verdict = log.finish()

@@ -3,21 +3,24 @@ import type { LogLine } from './eventLog'
 import { decodeRun, isLegacyRun } from './runFile'
 import type { Run } from './runFile'
 
-/** Later differences follow from the first. */
+/** Only the first few differences are shown, because later ones follow from them. */
 const SHOWN_DIFFERENCES = 3
 
 export class LogComparison {
   readonly run: Run
   readonly #isLegacy: boolean
   readonly #differences: string[] = []
-  /** The file's next line; null at its end. */
+  /** The next line of the file, or null at the end. */
   #next: string | null
   #compared = 0
   #differing = 0
   #endedEarly = false
   #hasPartialLine = false
 
-  /** @param lines may return a last line that has no line feed. @throws Error if the first is no run */
+  /**
+   * @param lines yields the file's lines, and returns a last line that has no line feed
+   * @throws Error if the first line is not a run header
+   */
   constructor(readonly lines: Iterator<string, string | undefined>) {
     const header = this.#read() ?? ''
     this.run = decodeRun(header)
@@ -44,7 +47,10 @@ export class LogComparison {
     this.#next = this.#read()
   }
 
-  /** @returns what to tell the user, and whether the log gives no reason to fail the replay */
+  /**
+   * @returns the messages for the user, and `isAccepted`, which is false if the replay should fail
+   *   because of the log
+   */
   finish(): { lines: string[]; isAccepted: boolean } {
     for (; this.#next !== null; this.#next = this.#read()) this.#differing++
     const isSame = this.#differing === 0

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** The seed's migration (M052–M054) lived by real nodes: a leader alone, then all at once with the leader first, then by ticket. */
+/**
+ * Runs the midnight family's mode migration on real nodes: from a single leader, to parallel
+ * proposals with the leader ranked first, to parallel proposals ranked by ticket.
+ */
 import { describe, expect, it } from 'vitest'
 import { midnight } from '../core/families/midnight/rules'
 import { playgroundConfig } from '../core/genesis'
@@ -12,13 +15,13 @@ const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MO
 const modeOf = (name: string) => midnight.modes.indexOf(name)
 const [LEADER, VRF, LOWEST_HASH] = ['leader', 'vrf', 'lowestHash'].map(modeOf) as [number, number, number]
 
-describe('midnight changes its mode twice while blocks are made', () => {
+describe('changing the mode of midnight twice on a running chain', () => {
   const rooms = [
     ['with all four there', 0],
     ['with a liar that makes two blocks', 1]
   ] as const
-  it.each(rooms)('%s: the mode changes with an epoch, who speaks changes with it, and nothing stands still', (_, byzantine) => {
-    /** After the final block of each height, and who proposed for it. */
+  it.each(rooms)('%s: switches mode and proposers at an epoch boundary without stalling', (_, byzantine) => {
+    /** By height: the mode after the final block, and the nodes that proposed. */
     const modes = new Map<number, number>()
     const proposers = new Map<number, Set<number>>()
     const simulation: Simulation = new Simulation(
@@ -59,7 +62,7 @@ describe('midnight changes its mode twice while blocks are made', () => {
     expect(changes.map(height => height % simulation.genesis.epochLength)).toEqual([0, 0])
     expect(heights.at(-1)! - changes[1]!).toBeGreaterThan(10)
     for (const { core } of honest) expect(core.tree.final.height).toBeGreaterThanOrEqual(heights.at(-1)! - 1)
-    // A leader speaks alone; in both parallel modes everybody does, at once.
+    // In leader mode only the leader proposes. In both parallel modes every node does.
     const speakers = (from: number, to: number) => [...proposers].filter(([height]) => height > from + 1 && height < to).map(([, nodes]) => nodes.size)
     if (byzantine === 0) expect(Math.max(...speakers(0, changes[0]!))).toBe(1)
     expect(Math.min(...speakers(changes[0]!, heights.at(-1)!))).toBeGreaterThanOrEqual(honest.length)

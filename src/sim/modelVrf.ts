@@ -1,6 +1,7 @@
 /**
- * A model of the random function: as unique and as checkable as the real one, but anybody could compute it. Nobody in a simulation tries, and long runs need not pay
- * three milliseconds for each block of each proposer. Never for a live network.
+ * A cheap, insecure stand-in for the verifiable random function (VRF). Its outputs are unique and
+ * verifiable like the real ones, but they can be computed without the secret key. No simulated node
+ * exploits that, and long runs save 3 ms per proposal. Never use it in a live network.
  */
 import { concat, equalBytes } from '../core/bytes'
 import { taggedHash } from '../core/crypto/hash'

@@ -1,4 +1,6 @@
-/** A checker that lets a deliberate bug live is not worth its name: each must be seen, on a seed that holds without it. */
+/**
+ * Tests the checkers: each must detect its deliberate bugs, on a seed that passes without the bug.
+ */
 import { describe, expect, it } from 'vitest'
 import { sampleOf } from '../../scripts/lib/tier.mjs'
 import { DEFAULT_CONFIG } from '../agent/config/config'
@@ -16,19 +18,19 @@ import { Violation } from './violation'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-describe('what the checkers see', () => {
-  it('S1: more liars than a third make two blocks of one height final', { tags: 'slow' }, () => {
+describe('invariant checkers', () => {
+  it('S1: detect conflicting final blocks when more than a third of the nodes are Byzantine', { tags: 'slow' }, () => {
     expect(firstBroken(platform, 30, { ...CALM, byzantine: 2, liars: ['equivocate'], virtualMs: 60_000 }, 23)?.invariant).toBe('S1')
   })
 
-  it('L1: a silence in the middle of a healed network is seen, although finality has come back since', { tags: 'slow' }, () => {
+  it('L1: detect a stall after the network has healed, even if finality has since resumed', { tags: 'slow' }, () => {
     const scenario = calm({ seed: 1, virtualMs: 200_000 })
     const cut = (until: number) => new Simulation(scenario, platform, {}, [{ kind: 'partition', left: [0, 1], oneWay: false, at: 60_000, until }])
     expect(() => cut(90_000).run()).toThrow(/^L1: nothing became final at node \d for \d+\.\d s from [56]\d\.\d s on/)
     expect(cut(62_000).run().minFinalHeight).toBeGreaterThan(80)
   })
 
-  it('L2: a transaction that nobody puts into a block is seen', () => {
+  it('L2: detect a transaction that is never included in a block', () => {
     const simulation = new Simulation(scenario({ seed: 1 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + simulation.scenario.healAtMs)
     for (const { index } of simulation.nodes) simulation.give(index, { type: 'configure', config: { ...DEFAULT_CONFIG, maxTransactions: 0 } })
@@ -36,7 +38,7 @@ describe('what the checkers see', () => {
   })
 
   it.each(sampleOf(MUTANTS, 2).map(mutant => [mutant.name, mutant.breaks, mutant] as const))(
-    'kills the mutant %s (%s), and the same seed holds without it',
+    'catch the mutant %s (%s) on a seed that passes without it',
     (_, __, mutant) => {
       const found = firstBroken(platform, mutant.seeds ?? 20, { mutant, ...mutant.scenario }, mutant.seenWith)
       expect(mutant.finds).toContain(found?.invariant)
@@ -44,7 +46,7 @@ describe('what the checkers see', () => {
     }
   )
 
-  it('a mutant’s failure is made small: fewer faults, less time, no load, and still the same invariant', () => {
+  it('report the same invariant after a mutant’s failing run is shrunk', () => {
     const mutant = MUTANTS.find(({ name }) => name === 'half-quorum')!
     const { seed, invariant } = firstBroken(platform, mutant.seeds ?? 20, { mutant })!
     const whole = scenario({ seed, mutant })
@@ -66,7 +68,7 @@ describe('what the checkers see', () => {
     expect(attempt({ ...small, scenario: { ...small.scenario, mutant: null } }), 'the mutant is what it takes').toBeNull()
   })
 
-  it('a mutant that is only found by what the checkers judge for themselves runs with the same rules in the checkers', () => {
+  it('rely on S6, S9, F1 and F2 to catch the mutants whose faulty rules they share', () => {
     const alone = MUTANTS.filter(({ everywhere }) => everywhere === true).flatMap(({ finds }) => finds)
     expect(new Set(alone)).toEqual(new Set(['S6', 'S9', 'F1', 'F2']))
   })

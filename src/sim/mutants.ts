@@ -1,6 +1,7 @@
 /**
- * Deliberate bugs. The simulator must catch each of them; a checker that lets one live is not worth its name. Two of them once looked like sound ideas:
- * taste inside the comparison, and proofs left out to save bytes.
+ * Deliberate bugs for mutation testing. The simulator's checkers must catch every one of them. Two
+ * resemble plausible design choices: letting taste influence the comparison of blocks, and omitting
+ * certificates to save bytes.
  */
 import { toHex } from '../core/bytes'
 import type { BlockEntry } from '../core/chain/blockTree'
@@ -21,28 +22,31 @@ import type { MessageOf } from '../core/wire'
 import { CALM } from './scenario'
 import type { Mutant, Scenario } from './scenario'
 
-/** R5 without its condition: signs finalise for the winner although it notarised another block, too. */
+/** Breaks R5: votes to finalise the winner even after notarising another block as well. */
 class FinaliseAlways extends RankedRounds {
   protected override mayFinalise(): boolean {
     return true
   }
 }
 
-/** R3 with taste in the comparison: each side waits for its own favourite. */
+/**
+ * Breaks R3: taste influences the comparison of blocks, so each node waits for the block that it
+ * prefers.
+ */
 class TasteInComparison extends RankedRounds {
   protected override compare(a: BlockEntry, b: BlockEntry): number {
     return a.header.rank + this.tasteOf(a) - b.header.rank - this.tasteOf(b)
   }
 }
 
-/** R3 without disqualification: an equivocator is voted for again and again. */
+/** Breaks R3: an equivocating proposer is never disqualified and keeps receiving votes. */
 class NoDisqualification extends RankedRounds {
   protected override get disqualifies(): boolean {
     return false
   }
 }
 
-/** R4 with a quorum of half the weight. */
+/** Breaks R4: about half of the weight counts as a quorum. */
 class HalfQuorum extends RankedRounds {
   override setAt(height: number): ValidatorSet | null {
     const set = super.setAt(height)
@@ -50,14 +54,20 @@ class HalfQuorum extends RankedRounds {
   }
 }
 
-/** R9 with the set of four epochs before: who was convicted since then still votes. */
+/**
+ * Breaks R9: uses the validator set of four epochs earlier, so validators convicted since then
+ * still vote.
+ */
 class OldSet extends RankedRounds {
   override setAt(height: number): ValidatorSet | null {
     return super.setAt(Math.max(1, height - 4 * this.tree.rules.genesis.epochLength))
   }
 }
 
-/** R4 with votes summed over all blocks of a height: whoever completes two thirds of them has won. */
+/**
+ * Breaks R4: adds up the votes for all blocks at a height. The block whose vote brings the sum to a
+ * quorum wins.
+ */
 class TallyOverHashes extends RankedRounds {
   override addVote(vote: Vote): Failure | null {
     const failure = super.addVote(vote)
@@ -84,7 +94,7 @@ class TallyOverHashes extends RankedRounds {
   }
 }
 
-/** R1 with the order of the blocks' own hashes, which a proposer can vary. */
+/** Breaks R1: ranks blocks by their hashes, which a proposer can vary. */
 class RankFromBlockHash extends RankedRounds {
   protected override compare(a: BlockEntry, b: BlockEntry): number {
     return a.hash < b.hash ? -1 : 1
@@ -92,19 +102,19 @@ class RankFromBlockHash extends RankedRounds {
 
   override timeOf(entry: BlockEntry, parent: BlockEntry): number {
     const place = this.tree.at(entry.height).filter(other => other.parent === entry.parent && other.hash < entry.hash).length
-    // Half a slot for all of them to arrive.
+    // Allow half a slot for all proposals to arrive.
     return this.startOf(parent) + Math.floor(this.slotMs / 2) + place * this.slotMs
   }
 }
 
-/** R10 left out: a block's time is not compared with the clock. */
+/** Breaks R10: does not compare a block's timestamp with the local clock. */
 class TimeAhead extends RankedRounds {
   override timeOf(entry: BlockEntry, parent: BlockEntry): number {
     return super.timeOf(entry, parent) === entry.header.timestamp - parent.state!.config.slotMs ? this.startOf(parent) : super.timeOf(entry, parent)
   }
 }
 
-/** Every family with some of its functions replaced. */
+/** Replaces some functions of every family. */
 function families(change: (family: Family) => Partial<Family>): NonNullable<Mutant['rules']> {
   return rules => {
     const changed = new WeakMap<Family, Family>()
@@ -119,7 +129,7 @@ function families(change: (family: Family) => Partial<Family>): NonNullable<Muta
   }
 }
 
-/** Every family with a check of turns that overlooks these failures. */
+/** Makes every family's `checkTurn` ignore failures with these codes. */
 function overlooking(...codes: readonly string[]): NonNullable<Mutant['rules']> {
   return families(family => ({
     checkTurn(parent, header) {
@@ -129,14 +139,17 @@ function overlooking(...codes: readonly string[]): NonNullable<Mutant['rules']> 
   }))
 }
 
-/** The rules of transactions with one of the two replaced. */
+/** Replaces `check` or `apply` in the transaction rules. */
 function transactions(change: (rules: TransactionRules) => Partial<TransactionRules>): NonNullable<Mutant['rules']> {
   return (rules: ChainRules) => ({ transactions: { ...transactionRules(rules), ...change(transactionRules(rules)) } })
 }
 
-/** Everybody has space from the start: a registration would take dozens of blocks to count. */
+/**
+ * Gives every node a plot at genesis, because a registered plot would take dozens of blocks to
+ * count.
+ */
 const WITH_PLOTS: Partial<Scenario> = { family: 'spacetime', plots: true }
-/** One liar and nothing else that goes wrong: what breaks has one cause. */
+/** One Byzantine node and no other faults, so that a violation has a single cause. */
 const ONE_LIAR: Partial<Scenario> = { ...CALM, byzantine: 1 }
 
 export const MUTANTS: readonly Mutant[] = [
@@ -148,7 +161,7 @@ export const MUTANTS: readonly Mutant[] = [
     breaks: 'R3: two blocks of one proposer keep blocking the ranks behind it',
     finds: ['L1'],
     rounds: NoDisqualification,
-    // By newer rules the authority would end the silence.
+    // Under newer rules, the authority would recover from the stall.
     scenario: { liars: ['twoFaces'], rules: STATE_VERSION },
     seeds: 30,
     seenWith: 23
@@ -304,7 +317,10 @@ export const MUTANTS: readonly Mutant[] = [
   }
 ]
 
-/** An answer about unfinalised rounds as the mutant gives it: the newest votes, and no certificate. */
+/**
+ * Reduces a `roundsReply` to what the `proofs-withheld` mutant sends: only the newest votes, and no
+ * certificates.
+ */
 export function withoutProofs({ value: { announces, votes } }: MessageOf<'roundsReply'>): MessageOf<'roundsReply'> {
   const newest = Math.max(0, ...votes.map(vote => vote.height))
   return {

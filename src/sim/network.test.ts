@@ -7,13 +7,13 @@ import { Random } from './random'
 const network = (nodes = 4, latency: readonly [number, number] = [10, 50]) => new SimNetwork(nodes, latency, new Random(1))
 
 describe('SimNetwork', () => {
-  it('delivers within its latency, never at once', () => {
+  it('delivers within the latency range, and never instantly', () => {
     const fair = network()
     for (let i = 0; i < 500; i++) expect(fair.arrival(0, 1, 1000) - 1000).toSatisfy((ms: number) => ms >= 10 && ms <= 50)
     expect(network(2, [0, 0]).arrival(0, 1, 7)).toBe(8)
   })
 
-  it('a cut is both ways or one way, cuts add up, and each heals by itself', () => {
+  it('supports one-way and two-way partitions that overlap and heal independently', () => {
     const cut = network()
     const both = cut.split([0, 1], false)
     const oneWay = cut.split([0], true)
@@ -26,7 +26,7 @@ describe('SimNetwork', () => {
     for (let a = 0; a < 4; a++) for (let b = 0; b < 4; b++) expect(cut.isCut(a, b)).toBe(false)
   })
 
-  it('a clogged link holds everything back and delivers it in one burst', () => {
+  it('holds back messages on a clogged link and delivers them in one burst', () => {
     const clogged = network()
     clogged.clog(0, null, 5000)
     expect([1000, 2000, 4900].map(at => clogged.arrival(0, 1, at))).toEqual([5000, 5000, 5000])
@@ -34,7 +34,7 @@ describe('SimNetwork', () => {
     expect(clogged.arrival(0, 2, 6000)).toBeLessThan(6100)
   })
 
-  it('weather: so many in 1000 are lost, doubled, delayed, overtaken', () => {
+  it('loses, duplicates, delays and reorders messages at the configured rates', () => {
     const stormy = network()
     const share = (hit: () => boolean) => Array.from({ length: 4000 }, hit).filter(Boolean).length / 4
     stormy.weather = { ...fairWeather, lossMilli: 200 }
@@ -48,7 +48,7 @@ describe('SimNetwork', () => {
 })
 
 describe('SimClock', () => {
-  it('`when` is the first whole millisecond at which `at` shows the time, also after a change of rate', () => {
+  it('`when` returns the first millisecond at which `at` reaches a local time, even after the drift changes', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -100, max: 100 }),
@@ -67,7 +67,7 @@ describe('SimClock', () => {
     )
   })
 
-  it('runs a tenth fast, and jumps back when it is set right', () => {
+  it('gains 10 % while drifting and jumps back when resynchronised', () => {
     const clock = new SimClock(0, 5, 0)
     clock.drift(1000, 100)
     expect(clock.at(11_000)).toBe(12_005)

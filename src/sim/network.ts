@@ -1,42 +1,51 @@
 /**
- * The simulated network: for each message from one node to another, when it arrives, or that it never does. It carries no bytes; the simulation plans
- * the arrival. All state is in flat tables, since this is asked for every delivery.
+ * The simulated network, which decides when each message between two nodes arrives or whether it is
+ * lost. It carries no data; the simulation schedules the delivery. Link state is stored in flat
+ * arrays because it is read for every delivery.
  */
 import type { Random } from './random'
 
-/** What goes wrong on all links at once; chances in 1000 per message. */
+/** Faults that affect all links. The probabilities are per message, in permille. */
 export interface Weather {
   lossMilli: number
-  /** A second copy arrives, by its own way. */
+  /** The probability that a second copy is delivered, with its own latency. */
   duplicateMilli: number
-  /** Held up for up to `delayMs`. */
+  /** The probability of an extra delay of up to `delayMs`. */
   delayMilli: number
   delayMs: number
-  /** Held up just long enough to be overtaken: up to `reorderMs`. */
+  /**
+   * The probability of a short delay of up to `reorderMs`, enough for later messages to overtake.
+   */
   reorderMilli: number
   reorderMs: number
 }
 
-/** Nothing goes wrong by itself. */
+/** No loss, duplication, extra delay or reordering. */
 export const fairWeather: Weather = { lossMilli: 0, duplicateMilli: 0, delayMilli: 0, delayMs: 0, reorderMilli: 0, reorderMs: 0 }
 
-/** Least time that a message takes, ms: what is published now is never read now. */
+/**
+ * Lower bound on latency, so that a message is never received in the millisecond in which it was
+ * sent.
+ */
 const MIN_LATENCY_MS = 1
 
-/** `arrival` of a message that is lost. */
+/** Returned by `arrival` for a lost message. */
 export const LOST = -1
 
 export class SimNetwork {
   weather: Weather = fairWeather
-  /** Per ordered pair: how many cuts are open, and until when the link holds everything back. */
+  /**
+   * For each directed link: the number of partitions that block it, and the time until which it
+   * holds messages back.
+   */
   readonly #cuts: Uint16Array
   readonly #clogs: Float64Array
-  /** What a node's links take longer than others, ms. */
+  /** For each node, the latency added to all of its links. */
   readonly #slowness: Float64Array
   readonly #open = new Map<number, readonly number[]>()
   #nextCut = 1
 
-  /** @param latencyMs least and most that a message takes in fair weather */
+  /** @param latencyMs the minimum and maximum latency without faults */
   constructor(
     readonly nodes: number,
     readonly latencyMs: readonly [number, number],
@@ -47,7 +56,7 @@ export class SimNetwork {
     this.#slowness = new Float64Array(nodes)
   }
 
-  /** No message takes less, ms. */
+  /** No message arrives faster than this. */
   get leastLatencyMs(): number {
     return Math.max(MIN_LATENCY_MS, this.latencyMs[0])
   }
@@ -57,8 +66,8 @@ export class SimNetwork {
   }
 
   /**
-   * @param random draws for this message alone, in place of the stream that all share
-   * @returns when a message sent now arrives, virtual ms, or LOST
+   * @param random a generator for this message only, instead of the shared stream
+   * @returns the virtual time in ms at which a message sent now arrives, or `LOST`
    */
   arrival(from: number, to: number, now: number, random = this.random): number {
     const link = from * this.nodes + to
@@ -72,19 +81,20 @@ export class SimNetwork {
     return Math.max(now + delay, this.#clogs[link]!)
   }
 
-  /** From now on everything to and from this node takes so much longer, ms. */
+  /** Sets the extra latency of all later messages to and from this node. */
   slow(node: number, extraMs: number): void {
     this.#slowness[node] = extraMs
   }
 
-  /** Does a second copy of the next message go out? */
+  /** Decides at random whether the next message is duplicated. */
   doubles(random = this.random): boolean {
     return this.weather.duplicateMilli > 0 && random.chance(this.weather.duplicateMilli)
   }
 
   /**
-   * Nothing gets from `left` to the others; unless `oneWay`, nothing comes back either.
-   * @param both these reach both sides
+   * Blocks messages from the nodes in `left` to all others and, unless `oneWay` is set, in the
+   * opposite direction too.
+   * @param both nodes that stay connected to both sides
    * @returns a handle for `heal`
    */
   split(left: readonly number[], oneWay: boolean, both: readonly number[] = []): number {
@@ -112,7 +122,10 @@ export class SimNetwork {
     this.#open.clear()
   }
 
-  /** Links hold everything back until then and deliver it in one burst, in the order in which it was sent. Null: every node. */
+  /**
+   * Makes the links hold messages back until `until` and then deliver them in one burst, in sending
+   * order. A null `from` or `to` matches every node.
+   */
   clog(from: number | null, to: number | null, until: number): void {
     for (let a = 0; a < this.nodes; a++) {
       if (from !== null && a !== from) continue

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Nodes that crash, lose their disk or are cut off, and what the others lose by it. */
+/**
+ * Tests how nodes that crash, lose their database or are partitioned recover, and how the other
+ * nodes are affected.
+ */
 import { describe, expect, it } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -9,8 +12,8 @@ import { calm, finals } from './testing/runs'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-describe('nodes that come and go', () => {
-  it('who comes back over a slow network catches up with a room that makes two blocks a second', () => {
+describe('node outages', () => {
+  it('a node that returns over slow links catches up with a chain that grows by two blocks a second', () => {
     const simulation = new Simulation(calm({ seed: 3, nodes: 5, byzantine: 0, blockIntervalMs: 500, slotMs: 600, transfersPerMinute: 0 }), platform)
     const pass = (ms: number) => simulation.runUntil(simulation.now + ms)
     const behind = () => Math.max(...finals(simulation)) - finals(simulation)[4]!
@@ -18,14 +21,14 @@ describe('nodes that come and go', () => {
     simulation.crash(4, null)
     pass(60_000)
     expect(behind()).toBeGreaterThan(100)
-    // A second each way.
+    // One second of latency in each direction.
     simulation.slow(4, 1000)
     simulation.restart(4)
     pass(25_000)
     expect(behind()).toBeLessThan(10)
   })
 
-  it('R6: a node whose database is gone and whose key is not abstains where it may have voted, and is back soon after', () => {
+  it('R6: a node that loses its database but not its key abstains at heights where it may have voted, then rejoins', () => {
     const abstained: number[] = []
     const simulation = new Simulation(
       calm({ seed: 13 }),
@@ -48,7 +51,7 @@ describe('nodes that come and go', () => {
     simulation.judge()
   })
 
-  it('S7, S8, L4: on a calm network nothing waits for a timer, and a start from snapshot and blocks is a replay from genesis', () => {
+  it('S7, S8, L4: a fault-free run never waits for a timer, and starting from a snapshot matches a replay from genesis', () => {
     for (const nodes of [1, 4, 10]) {
       const simulation = new Simulation(calm({ seed: 1, nodes, virtualMs: nodes === 4 ? 180_000 : 60_000 }), platform)
       const { minFinalHeight } = simulation.run()
@@ -57,25 +60,25 @@ describe('nodes that come and go', () => {
     }
   })
 
-  it('L2: transfers of honest senders are final within a few heights', () => {
+  it('L2: transfers from honest senders are final within a few heights', () => {
     const simulation = new Simulation(calm({ seed: 2, transfersPerMinute: 60, virtualMs: 150_000 }), platform)
     simulation.run()
     expect(simulation.inclusion.included).toBeGreaterThan(50)
     expect(simulation.inclusion.slowest).toBeLessThanOrEqual(3)
   })
 
-  it('L2: whoever was cut off is heard by the only one who makes blocks, though that one has left its questions unanswered (seed 2117302)', () => {
+  it('L2: a reconnected node\'s transactions reach the only proposer, although that peer left its requests unanswered (seed 2117302)', () => {
     const simulation = new Simulation({ ...STANDARD, seed: 2_117_302, family: 'vision', nodes: 4, byzantine: 1 }, platform)
     simulation.run()
     expect(simulation.inclusion.included).toBeGreaterThan(10)
   })
 
-  it('R11, M057: one node alone makes and finalises blocks', () => {
+  it('R11: a single node proposes and finalises blocks', () => {
     const result = new Simulation(calm({ seed: 1, nodes: 1, virtualMs: 60_000 }), platform).run()
     expect(result.minFinalHeight).toBeGreaterThanOrEqual(25)
   })
 
-  it('M061, M031: one dead node of four costs slots, not finality', () => {
+  it('the chain keeps finalising when one of four nodes is down', () => {
     const simulation = new Simulation(calm({ seed: 5 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 20_000)
     const before = finals(simulation)[0]!
@@ -84,7 +87,7 @@ describe('nodes that come and go', () => {
     expect(finals(simulation)[0]).toBeGreaterThan(before + 25)
   })
 
-  it('M060: two halves stop finalising, build tentative chains, and agree after healing with nothing final moved', () => {
+  it('two partitioned halves build tentative chains, then converge after healing without reverting a final block', () => {
     const simulation = new Simulation(calm({ seed: 7, ...NO_AUTHORITY }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 30_000)
     const cut = simulation.split([0, 1])
@@ -102,7 +105,7 @@ describe('nodes that come and go', () => {
     for (const entry of held) expect(simulation.checkers.hashAt(entry.height)).toBe(entry.hash)
   })
 
-  it('L3: a node that was off for minutes catches up', () => {
+  it('L3: a node that was offline for minutes catches up', () => {
     const simulation = new Simulation(calm({ seed: 9 }), platform)
     simulation.crash(2, null)
     simulation.runUntil(SIM_EPOCH_MS + 240_000)
@@ -111,7 +114,7 @@ describe('nodes that come and go', () => {
     expect(Math.max(...finals(simulation)) - finals(simulation)[2]!).toBeLessThanOrEqual(1)
   })
 
-  it('L3: whoever returns together with the only peer that it reaches is at the tip within two slots of it, not with the next presence', () => {
+  it('L3: a node that restarts with its only reachable peer catches up within two slots, without waiting for a presence message', () => {
     const waits = Array.from({ length: 5 }, (_, i) => {
       const simulation = new Simulation(calm({ seed: i + 1, nodes: 7, byzantine: 0, blockIntervalMs: 1000, slotMs: 1000 }), platform)
       const crashAt = (node: number, ms: number): void => {

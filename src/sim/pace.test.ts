@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** R10: rooms of four whose pace changes while blocks are made, and one of them lies. */
+/**
+ * Tests changes of the block interval (R10) in a running room of four nodes, one of which is
+ * Byzantine.
+ */
 import { expect, it } from 'vitest'
 import { equalBytes } from '../core/bytes'
 import { VerificationCache } from '../core/crypto/verificationCache'
@@ -24,8 +27,8 @@ function openRoom(scenario: Partial<Scenario>) {
   return { simulation, core, ask: (config: ChainConfig) => simulation.submit(0, { kind: 'configure', config }) }
 }
 
-it.each(STANDARD.liars)('M001: with a liar (%s), too, the first daily block comes at the next 00:00 UTC, and the way back waits for one', lie => {
-  // Long slots, so that days of silence are few messages.
+it.each(STANDARD.liars)('with a Byzantine node (%s), the first daily block is at the next 00:00 UTC, and switching back waits for a daily block', lie => {
+  // Long slots keep the number of messages low over several idle days.
   const quick = { ...midnight.defaultConfig(0), slotMs: MINUTE_MS, blockIntervalMs: 5 * MINUTE_MS }
   const calm = { ...CALM, transfersPerMinute: 0, socialPerMinute: 0, virtualMs: 5 * DAY_MS }
   const { simulation, core, ask } = openRoom({ ...calm, byzantine: 1, liars: [lie], blockIntervalMs: quick.blockIntervalMs, slotMs: quick.slotMs })
@@ -38,7 +41,8 @@ it.each(STANDARD.liars)('M001: with a liar (%s), too, the first daily block come
   until(2.5)
   ask(quick)
   until(3.05)
-  // Whoever makes the day's block may leave the wish out, and liars do: then it is in the next one.
+  // A Byzantine proposer may omit the configuration change from its daily block. The next daily
+  // block then includes it.
   const { header } = core.tree.final
   if (header.timestamp === SIM_EPOCH_MS + 3 * DAY_MS && equalBytes(header.proposer, simulation.nodes[3]!.signer.publicKey)) until(4.05)
   expect(core.tree.final.state!.config).toEqual(quick)
@@ -47,7 +51,7 @@ it.each(STANDARD.liars)('M001: with a liar (%s), too, the first daily block come
   expect(since.length).toBeGreaterThan(3 + 8)
 })
 
-it.each(['chaos', 'midnight'])('%s: while the pace changes again and again, faults and a liar break no promise (S1–S10, L1–L4)', name => {
+it.each(['chaos', 'midnight'])('%s: S1–S10 and L1–L4 hold while the block interval changes repeatedly under faults and with a Byzantine node', name => {
   const { simulation, ask } = openRoom({ family: name, blockIntervalMs: SLOW_MS })
   const paces: number[] = []
   for (let second = 30; second < 600; second += 30) {

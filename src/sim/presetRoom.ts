@@ -1,6 +1,7 @@
 /**
- * One room in which every configuration is run by as many nodes, to see what comes of each: one network, one load, one set of rules, the real nodes, and the agent's own code for
- * memes, allies and influence. A seed is one history.
+ * Compares agent presets by running each on the same number of nodes in one simulated room. All
+ * presets share the network, load and rules, and use the real node and the real agent code for
+ * memes, alliances and influence. The seed determines the whole run.
  */
 import type { ProducerConfig } from '../agent/config/config'
 import { equalBytes } from '../core/bytes'
@@ -14,43 +15,43 @@ import { CALM, STANDARD } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimNode, SimPlatform } from './simulation'
 
-/** How often each agent looks up, virtual ms: well within a block. */
+/** Virtual time between two steps of an agent, well below one block interval. */
 const LOOK_EVERY_MS = 100
 const MINUTE_MS = 60_000
 
 export interface PresetRoomOptions {
   readonly seed: number
-  /** How many nodes run each configuration. */
+  /** The number of nodes that run each preset. */
   readonly each: number
-  /** Final blocks that each configuration has to have made. */
+  /** The run ends when every preset has produced this many final blocks. */
   readonly heights: number
-  /** When to give up, virtual ms. */
+  /** The virtual time after which the run fails. */
   readonly patienceMs: number
   readonly blockIntervalMs: number
   readonly transfersPerMinute: number
-  /** By name. */
+  /** The presets' configurations, by name. */
   readonly configs: Readonly<Record<string, ProducerConfig>>
 }
 
-/** Per configuration, all its nodes together; ratios in milli-units. */
+/** Statistics of one preset over all of its nodes. Ratios are in permille. */
 export interface PresetFigures {
   readonly name: string
   readonly made: number
   readonly final: number
-  /** Final of those that are decided. */
+  /** The share of its decided blocks that became final. */
   readonly acceptance: number
-  /** Approvals of all opinions on its final blocks. */
+  /** The share of approvals among the opinions on its final blocks. */
   readonly liked: number
   readonly transactionsPerBlock: number
-  /** Share of its own limit of transactions that its blocks used. */
+  /** The share of its own transaction limit that its blocks used. */
   readonly fill: number
   readonly memes: number
   readonly memeQuality: number
   readonly reactions: number
   readonly proposed: number
-  /** Alliances that its nodes are or were in. */
+  /** The number of alliances that its nodes have belonged to. */
   readonly alliances: number
-  /** Words of support or blame. */
+  /** The number of times its agents supported or opposed another agent. */
   readonly gestures: number
   readonly influence: number
 }
@@ -68,7 +69,7 @@ interface Member {
   readonly life: AgentLife
 }
 
-/** @throws Violation, and Error when patience ends first */
+/** @throws Violation if an invariant is broken, or Error if `timeoutMs` passes first */
 export function runPresets(options: PresetRoomOptions, platform: SimPlatform): PresetRoom {
   const names = Object.keys(options.configs)
   const nodes = names.length * options.each
@@ -123,7 +124,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
   return { figures, finalHeight, virtualMs, logHash }
 }
 
-/** As the runtime does it. */
+/** Steps the agent and submits its intents, as the node runtime does. */
 function live(simulation: Simulation, { node, life }: Member): void {
   for (const intent of life.step()) {
     const parsed = readWish(intent, askerOf(node.core))
@@ -162,5 +163,8 @@ function figuresOf(name: string, all: readonly Member[], counts: { approve: numb
   }
 }
 
-/** The room of docs/PRESETS.md and of its test: blocks come fast enough for an own interval of ten seconds to be felt. */
+/**
+ * The room behind docs/PRESETS.md and its test. Blocks are frequent enough for a preset's own
+ * ten-second interval to matter.
+ */
 export const PRESET_ROOM = { seed: 5, each: 2, heights: 20, patienceMs: 20 * MINUTE_MS, blockIntervalMs: 1000, transfersPerMinute: 600 } as const

@@ -1,20 +1,23 @@
-/** S5: every promise that an honest node's disk ever took. Nothing is forgotten in a crash here, and nothing is read from a node. */
+/**
+ * Checks S5 by tracking every signing record that an honest node has stored. This history survives
+ * crashes and never reads a node's own state.
+ */
 import { Violation } from './violation'
 
-/** Heights kept below the newest final one; nobody votes that far back. */
+/** Number of heights retained below the newest final block. No node votes that far back. */
 const KEPT_HEIGHTS = 512
 
 interface Given {
   notarise: Set<string>
   finalise: string | null
-  /** The block proposed, by parent. */
+  /** The hash of the proposed block, by parent hash. */
   proposed: Map<string, string>
 }
 
 export class PromiseBook {
-  /** By height, then by node. */
+  /** Keyed by height, then by node index. */
   readonly #given = new Map<number, Map<number, Given>>()
-  /** What is below has been forgotten. */
+  /** Records below this height have been discarded. */
   #since = 0
 
   #of(node: number, height: number): Given {
@@ -25,7 +28,7 @@ export class PromiseBook {
     return given
   }
 
-  /** @throws Violation S5 when the vote contradicts an earlier one (R5) */
+  /** @throws Violation S5 if the vote contradicts an earlier vote (R5) */
   voted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): void {
     const given = this.#of(node, height)
     const clash = (): never => {
@@ -39,7 +42,7 @@ export class PromiseBook {
     }
   }
 
-  /** @throws Violation S5 for a second block on one parent: evidence against itself */
+  /** @throws Violation S5 if the node equivocates by proposing a second block on the same parent */
   proposed(node: number, height: number, parent: string, hash: string): void {
     const { proposed } = this.#of(node, height)
     const known = proposed.get(parent)
@@ -48,18 +51,24 @@ export class PromiseBook {
     proposed.set(parent, hash)
   }
 
-  /** Is this vote on the node's disk? What is too long ago to be known counts as promised. */
+  /**
+   * Whether the node has stored this vote. Returns true for heights whose records have been
+   * discarded.
+   */
   hasVoted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): boolean {
     const given = this.#given.get(height)?.get(node)
     return height < this.#since || (kind === 'notarise' ? given?.notarise.has(hash) === true : given?.finalise === hash)
   }
 
-  /** The same for a proposal. */
+  /** Like `hasVoted`, for a proposal. */
   hasProposed(node: number, height: number, parent: string, hash: string): boolean {
     return height < this.#since || this.#given.get(height)?.get(node)?.proposed.get(parent) === hash
   }
 
-  /** The most nodes that have promised to finalise one block, of all blocks at this height and above. */
+  /**
+   * Returns the largest number of stored finalise votes for any single block at or above height
+   * `since`.
+   */
   mostFinalisers(since: number): number {
     let most = 0
     for (const [height, nodes] of this.#given) {

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** Rooms in which votes go by space, and people who claim more of it than they keep. */
+/**
+ * Tests rooms that weight votes by storage space, including nodes that claim more space than they
+ * store.
+ */
 import { expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import { MEMBERSHIP_SPACE } from '../core/consensus/validatorSet'
@@ -14,7 +17,10 @@ import { Violation } from './violation'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-/** A key that keeps nothing comes to a room of four. @returns what breaks */
+/**
+ * Runs a room of four nodes, one of which claims space without storing any.
+ * @returns the violated invariant, or null
+ */
 function claimed(rules: number | undefined, family: string): string | null {
   const { scenario, plan } = attackRun({ lie: 'claimant', seed: 1, mode: 0, nodes: 4, byzantine: 1, virtualMs: 180_000, leaks: false, rules, family })
   try {
@@ -26,11 +32,11 @@ function claimed(rules: number | undefined, family: string): string | null {
   }
 }
 
-it('whoever claims space and keeps none stops a room where claims have votes (seed 1), and none where proofs have them', () => {
+it('a false claim of space stalls a room that weights votes by claims, but not one that weights them by proofs (seed 1)', () => {
   expect([claimed(PAGE_RULES, 'midnight'), claimed(undefined, 'midnight')]).toEqual(['L5', null])
 })
 
-it('votes follow what each keeps, 1 : 1 : 1 : 4, through crashes and lost disks', () => {
+it('vote weights follow the space that each node stores (1 : 1 : 1 : 4)', () => {
   const scenario: Scenario = {
     ...calm({ seed: 4, membership: MEMBERSHIP_SPACE, plots: true, byzantine: 1, liarLeaves: 1024, liars: ['gate'] }),
     crashMilli: 20
@@ -43,6 +49,6 @@ it('votes follow what each keeps, 1 : 1 : 1 : 4, through crashes and lost disks'
   parts.forEach((part, i) => expect(part / (i === 3 ? 4 : 1), parts.join()).toBeCloseTo(1, 0))
 })
 
-it('f < n/3: the rooms live under every fault, with a liar of four (seed 1)', () => {
+it('a room weighted by space tolerates every kind of fault and one Byzantine node of four (seed 1)', () => {
   expect(broken(platform, { seed: 1, membership: MEMBERSHIP_SPACE, plots: true, virtualMs: 400_000, healAtMs: 300_000 })).toBeNull()
 })

@@ -1,9 +1,10 @@
 /**
- * Seeded randomness (sfc32). Every draw of a simulation comes from here, so one seed is one history, in Node and in a browser alike. Each purpose has a stream
- * of its own: one draw more for the disk does not change what the network does.
+ * A seeded random number generator (sfc32). All randomness in a simulation comes from here, so a
+ * seed reproduces the same run in Node and in a browser. Each purpose has its own stream, so an
+ * extra draw for the disk does not change the network's behaviour.
  */
 
-/** Numbers of the purposes of a simulation. */
+/** The stream number for each purpose in a simulation. */
 export const streams = {
   keys: 1,
   plan: 2,
@@ -21,15 +22,16 @@ export const streams = {
   visits: 100
 } as const
 
-/** One stream. */
+/** One stream of random numbers. */
 export class Random {
-  // Numbers from the beginning: a field that has been undefined gets a new box for every large one.
+  // Initialised as numbers for speed. Once a field has held undefined, the engine allocates a heap
+  // object for every large value stored in it.
   #a = 0
   #b = 0
   #c = 0
   #d = 0
 
-  /** @param stream number of the purpose, 1 unless told */
+  /** @param stream a number from `streams` */
   constructor(seed: number, stream = 1) {
     this.#d = stream
     this.#a = 0x9e3779b9 ^ seed
@@ -48,17 +50,17 @@ export class Random {
     return t >>> 0
   }
 
-  /** Integer in [0, below). */
+  /** Returns an integer in [0, below). */
   below(below: number): number {
     return Math.floor((this.uint32() / 0x1_0000_0000) * below)
   }
 
-  /** Integer in [low, high], both included. */
+  /** Returns an integer from `low` to `high`, inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1)
   }
 
-  /** True in `milli` of 1000 cases. */
+  /** Returns true with a probability of `permille` / 1000. */
   chance(milli: number): boolean {
     return this.below(1000) < milli
   }

@@ -52,7 +52,7 @@ function played(secret: Uint8Array, lines: readonly string[], node: number) {
 }
 
 describe('recording a live node', () => {
-  it('four live nodes, recorded into one file, live the same life again: each effect, and the final block', async () => {
+  it('replays four nodes from one file with the same effects and final block', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const hub = new Hub(clock)
     const founders = [0, 1, 2, 3].map(i => ({ publicKey: createSigner(new Uint8Array(32).fill(i + 1)).publicKey, name: `Agent ${i}` }))
@@ -60,11 +60,11 @@ describe('recording a live node', () => {
     const lives: Live[] = []
     for (let i = 0; i < 4; i++) lives.push(await openLive(clock, hub, genesis, i))
     await clock.runFor(8_000)
-    // Somebody looks at a node meanwhile, which must not change it.
+    // Reading a node's views must not change its state.
     lives[0]!.runtime.slices()
     void lives[1]!.runtime.submit({ kind: 'transfer', to: toHex(founders[2]!.publicKey), amount: '5' })
     await clock.runFor(5_000)
-    // One closes, and comes back with what its store holds: a second opening in the same file.
+    // One node stops and restarts from its store, which starts a new recording.
     await lives[3]!.runtime.stop()
     await clock.runFor(3_000)
     const again = await openLive(clock, hub, genesis, 3, lives[3]!.medium)
@@ -85,16 +85,16 @@ describe('recording a live node', () => {
     expect(returned.core.tree.final.height).toBeGreaterThanOrEqual(8)
     for (const { runtime } of [...lives.slice(0, 3), again]) await runtime.stop()
 
-    // A changed input comes out otherwise, and where it did is told.
+    // Removing an input changes the replay, and the first differing step is reported.
     const lines = [...lives[0]!.lines]
     const at = lines.findIndex(line => line.includes('"kind":"vote"'))
     lines.splice(at, 1)
     expect(played(lives[0]!.secret, lines, 0).difference?.step).toBeGreaterThanOrEqual(at)
-    // Another key is another node.
+    // A replay with a different key also differs.
     expect(played(lives[1]!.secret, lives[0]!.lines, 0).difference).not.toBeNull()
   })
 
-  it('an invitation that the first builds recorded by its fields is the same transaction', async () => {
+  it('replays an invitation in the legacy format as the same transaction', async () => {
     const clock = new TestClock(settle, SIM_EPOCH_MS)
     const publicKey = createSigner(new Uint8Array(32).fill(1)).publicKey
     const rules = { name: 'invited', time: SIM_EPOCH_MS, salt: new Uint8Array(32), membership: MEMBERSHIP_INVITED, authority: publicKey }
@@ -120,7 +120,7 @@ describe('recording a live node', () => {
     expect(played(secret, asThen, 0).core.agent(guest)).not.toBeNull()
   })
 
-  it('refuses what is no recording', () => {
+  it('rejects input that is not a recording', () => {
     const options = { signer: createSigner(new Uint8Array(32).fill(1)), verifier: syncVerifier }
     expect(() => playBack([], options)).toThrow('nothing of node 0')
     expect(() => playBack(['{"n":0,"t":1,"input":{"type":"tick"},"effects":[]}'], options)).toThrow('does not begin with an opening')

@@ -1,9 +1,11 @@
 /**
- * Records what a live node takes in, so that its history can be lived again: a node is a pure function of its inputs, so the same inputs give the same effects,
- * byte for byte. A recording holds no key; whoever plays it back needs the node's.
+ * Records the inputs of a live node and replays them. A node is a pure function of its inputs, so a
+ * replay produces the same effects, byte for byte. A recording contains no secret key, so the
+ * caller must supply the node's key to replay it.
  *
- * One line of JSON per step. The first is the opening, the others are `{n, t, input, effects}`: number of the node, its clock (ms since 1970), the input (messages
- * as their canonical bytes in hex), and one hash per effect.
+ * The format is one line of JSON per step. The first line describes how the node was opened. Each
+ * other line is `{n, t, input, effects}`: the node's number, its clock (ms since 1970), the input
+ * (with messages as canonical bytes in hex), and one hash per effect.
  */
 import { fromHex, toHex, utf8 } from '../core/bytes'
 import { sha256 } from '../core/crypto/hash'
@@ -26,17 +28,20 @@ import type { Opening } from '../node/disk/openCore'
 import { composed } from '../node/wishes/payloads'
 import { RECOVERY_REVISION } from './recoveryRevision'
 
-/** Of the format of recordings. */
+/** Version of the recording format. */
 const VERSION = 2
-/** Of an effect's SHA-256, bytes: a recording is no proof, only a comparison. */
+/**
+ * Effect hashes (SHA-256) are truncated to this length. They only have to reveal differences, not
+ * resist forgery.
+ */
 const EFFECT_HASH_BYTES = 8
 
-// -------------------------------------------------------------------------------------------------------------- recording
+// --------------------------------------------------------------------------------------- recording
 
 /**
- * @param write takes one line, without its end
- * @param node number of the node, where several write to one file
- * @returns what `RuntimeOptions.onInput` wants
+ * @param write receives each line, without a line terminator
+ * @param node identifies the node when several write to one file
+ * @returns a callback for `RuntimeOptions.onInput`
  */
 export function createRecorder(write: (line: string) => void, node = 0): (input: Input | Opening, now: number, effects: readonly Effect[]) => void {
   return (input, now, effects) => {
@@ -63,7 +68,7 @@ export function createRecorder(write: (line: string) => void, node = 0): (input:
   }
 }
 
-/** Messages by their bytes: the codec is the one spelling of a message. */
+/** Replaces the message in an input with its encoded bytes, which are its only canonical form. */
 function withBytes(input: Input): unknown {
   if (input.type === 'gossip' || input.type === 'request') return { ...input, message: { kind: input.message.kind, bytes: messageBytes(input.message) } }
   if (input.type === 'reply' && input.result.ok)
@@ -75,7 +80,10 @@ function hashOf(effect: Effect): string {
   return toHex(sha256(utf8(JSON.stringify(toPlain(effect)))).subarray(0, EFFECT_HASH_BYTES))
 }
 
-/** What JSON cannot say is said by an object with one key that no message has. */
+/**
+ * Converts a value for JSON. A type that JSON cannot represent becomes an object with a single `$`
+ * key, which no message uses.
+ */
 function toPlain(value: unknown): unknown {
   if (value instanceof Uint8Array) return { $bytes: toHex(value) }
   if (typeof value === 'bigint') return { $integer: value.toString() }
@@ -97,31 +105,39 @@ function fromPlain(value: unknown): unknown {
   return Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, fromPlain(field)]))
 }
 
-// ---------------------------------------------------------------------------------------------------------------- playing
+// ----------------------------------------------------------------------------------------- playing
 
 export interface PlaybackOptions extends Omit<
   NodeOptions,
   'genesis' | 'name' | 'role' | 'personality' | 'stateHeaders' | 'anchorAfterMs' | 'recovery' | 'renewsRules'
 > {
-  /** Of the recorded node. */
+  /** The signer of the recorded node. */
   signer: Signer
-  /** Messages in a file pass through ingress's last door like any other. */
+  /**
+   * Verifies recorded messages, which pass the final ingress check like messages from the network.
+   */
   verifier: SyncVerifier
-  /** Which node of the file; 0 unless told. */
+  /** The number of the node to replay. Defaults to 0. */
   node?: number
 }
 
 export interface Playback {
-  /** The node as it stands at the end. */
+  /** The node in its state after the last step. */
   core: NodeCore
   steps: number
   /** The recording predates the current recovery rules, so its wake-up times were not compared. */
   isLegacy: boolean
-  /** The first step that came out otherwise, counted from 1, with the number of the effect from 0; null: all came out the same. */
+  /**
+   * The first effect that differs from the recording, or null if all match. Steps count from 1 and
+   * effects from 0.
+   */
   difference: { step: number; effect: number } | null
 }
 
-/** Feeds a fresh node what a recording holds, and compares every effect. @throws Error with a sentence for people when the lines are no recording of this node */
+/**
+ * Feeds the recorded inputs to a fresh node and compares every effect with the recording.
+ * @throws Error with a user-facing message if the lines are not a recording of this node
+ */
 export function playBack(lines: Iterable<string>, { node = 0, verifier, ...options }: PlaybackOptions): Playback {
   let playback: Playback | null = null
   let number = 0
@@ -155,7 +171,7 @@ function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'ver
     genesis: genesis.value,
     name: String(step.name),
     role: step.role as NonNullable<NodeOptions['role']>,
-    // Recordings of earlier releases have neither.
+    // Recordings from earlier releases lack these fields.
     anchorAfterMs: step.anchorAfterMs as NodeOptions['anchorAfterMs'],
     recovery: step.recovery as NodeOptions['recovery'],
     renewsRules: step.renewsRules === true,
@@ -181,7 +197,10 @@ function play(playback: Playback, step: Record<string, unknown>, verifier: SyncV
   }
 }
 
-/** A step has at most one wake-up. A hash does not show its type, so it is taken to be the one extra effect. */
+/**
+ * Removes the wake-up from a step's recorded hashes. A step has at most one. A hash does not reveal
+ * the effect's type, so the one extra effect is assumed to be the wake-up.
+ */
 function withoutWakeUp(recorded: readonly string[], replayed: readonly string[]): readonly string[] {
   if (recorded.length !== replayed.length + 1) return recorded
   const extra = recorded.findIndex((hash, i) => hash !== replayed[i])
@@ -194,14 +213,20 @@ function inputOf(core: NodeCore, input: Input, verifier: SyncVerifier): Input {
   return input.type === 'submit' ? { ...input, intent: intentOf(input.intent) } : input
 }
 
-/** Servers of the first builds recorded an invitation by its fields; all else that a server can be asked for is as it was. */
+/**
+ * Converts an invitation that an early server build recorded as separate fields. The format of all
+ * other server intents is unchanged.
+ */
 function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; name: string }): Intent {
   if (recorded.kind !== 'invite') return recorded
   const name = checkName(recorded.name)
   return composed(TX_INVITE, InvitePayload, { publicKey: recorded.publicKey, name: nameToBytes(name.ok ? name.value : '') })
 }
 
-/** @param recorded `{kind, bytes}` in the place of a message */
+/**
+ * Decodes and verifies a recorded message.
+ * @param recorded the `{kind, bytes}` that replaced the message in the recording
+ */
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
   if (!(kind in MESSAGES)) throw new Error(`The recording holds a message of an unknown kind "${kind}".`)

@@ -1,4 +1,7 @@
-/** R13 to R15 with default settings. The simulator's checkers fail a test at the first conflicting final block. */
+/**
+ * Tests recovery (R13 to R15) with default settings. The simulator's checkers fail a test at the
+ * first conflicting final block.
+ */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../core/schema'
@@ -6,7 +9,7 @@ import { signVote } from '../core/signing'
 import { pauseView } from '../node/views/pauseView'
 import { defaultRoom, range } from './testing/defaultRoom'
 
-/** A server and `count - 1` visitors who all vote. */
+/** Creates a room in which a server and `count - 1` visitors are all validators. */
 function votingRoom(count: number, changes = {}, spareNodes = 0) {
   const room = defaultRoom(count + spareNodes, changes)
   room.join(range(1, count - 1))
@@ -18,8 +21,8 @@ function votingRoom(count: number, changes = {}, spareNodes = 0) {
 const pauseAt = (room, node) => pauseView(room.core(node), room.sim.now, () => 'name')
 const expectOneChain = (room, nodes) => expect(Math.max(...nodes.map(room.height)) - Math.min(...nodes.map(room.height))).toBeLessThanOrEqual(1)
 
-describe('a server that is cut off from the majority', () => {
-  it('pauses for as long as the partition lasts, names the missing, and then catches up', () => {
+describe('a server that is partitioned from the majority', () => {
+  it('pauses during the partition, lists the missing validators, and then catches up', () => {
     const room = votingRoom(7)
     const cut = room.sim.split([0, 1])
     room.pass(10)
@@ -92,13 +95,13 @@ describe('a server that is cut off from the majority', () => {
 
 describe('recovery modes', () => {
   it.each([
-    // mode, validators, of which vanish, recovers
+    // Columns: mode, validators, validators that crash, whether the chain recovers.
     ['crash-safe', 6, 4, true],
     ['crash-safe', 7, 5, false],
     ['proven', 6, 3, true],
     ['proven', 6, 4, false],
     ['none', 6, 2, false]
-  ])('%s: of %i validators %i vanish, recovery is %s', (recovery, count, vanishing, recovers) => {
+  ])('%s with %i validators of which %i crash recovers: %s', (recovery, count, vanishing, recovers) => {
     const room = votingRoom(count, { recovery })
     for (const node of range(count - vanishing, count - 1)) room.sim.crash(node, null)
     room.pass(12)
@@ -201,9 +204,9 @@ describe('a room whose server has stopped', () => {
   })
 })
 
-it('takes a waiting checkpoint before it counts old-set votes for the block that carries it', () => {
+it('applies a pending checkpoint before counting the old validator set\'s votes for the block that carries it', () => {
   const room = votingRoom(4)
-  // Between two blocks.
+  // Advance to a time between two blocks.
   room.pass(1)
   room.sim.split([3])
   for (const node of [1, 2]) room.sim.crash(node, null)

@@ -1,5 +1,7 @@
 /** @module-tag slow */
-/** Each recovery mutant breaks an invariant under faults that the real rules survive. */
+/**
+ * Tests that each recovery mutant violates an invariant under faults that the real rules survive.
+ */
 import { expect, it } from 'vitest'
 import { MEMBERSHIP_INVITED } from '../core/consensus/validatorSet'
 import { VOTE_FINALISE } from '../core/schema'

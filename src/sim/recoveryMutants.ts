@@ -1,4 +1,7 @@
-/** Deliberate bugs in the recovery rules (R14). recoveryMutants.test.ts has the faults that expose each. */
+/**
+ * Deliberate bugs in the recovery rules (R14). recoveryMutants.test.ts defines the faults that
+ * expose each one.
+ */
 import type { RecoveryMode } from '../core/consensus/recoveryMode'
 import { RecoveryCoordinator } from '../node/recovery/coordinator'
 import type { Mutant } from './scenario'

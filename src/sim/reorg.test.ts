@@ -1,4 +1,7 @@
-/** P098, P099: two halves of a room build tentative chains; when they see each other again one of them loses its own, and nothing that was on it is lost. */
+/**
+ * Tests a reorganisation. Two partitioned halves of a room build tentative chains. After healing,
+ * one half abandons its chain without losing any of its transactions.
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import type { BlockEntry } from '../core/chain/blockTree'
@@ -18,9 +21,9 @@ const cache = new VerificationCache()
 const APART_FROM = 20_000
 const APART_UNTIL = 80_000
 
-describe('P098, P099: a reorganisation', () => {
+describe('a reorganisation', () => {
   it(
-    'is told with its depth and the last common block, ends in the state of the new branch, and what fell off waits for a block again',
+    'reports its depth and common ancestor, adopts the state of the new branch, and requeues the abandoned transactions',
     { tags: 'slow' },
     () => {
       const told: { node: number; at: number; event: Extract<CoreEvent, { kind: 'reorg' }> }[] = []
@@ -37,7 +40,7 @@ describe('P098, P099: a reorganisation', () => {
       const cut = simulation.split([0, 1])
       const common = Math.max(...simulation.nodes.map(({ core }) => core.tree.final.height))
       simulation.runUntil(SIM_EPOCH_MS + APART_FROM + 10_000)
-      // One transfer on each side; on one of them it will fall off with its branch.
+      // Submit one transfer on each side. One of them will end up on the abandoned branch.
       const receiver = simulation.nodes[1]!.signer.publicKey
       for (const side of [0, 2]) simulation.submit(side, transferOf(receiver, BigInt(1000 + side), 1n))
       simulation.runUntil(SIM_EPOCH_MS + APART_UNTIL)
@@ -45,7 +48,7 @@ describe('P098, P099: a reorganisation', () => {
       expect(heads[0]!.hash).toBe(heads[1]!.hash)
       expect(heads[2]!.hash).toBe(heads[3]!.hash)
       expect(heads[0]!.hash).not.toBe(heads[2]!.hash)
-      /** Transfers in final blocks and on the way to the head. */
+      /** Returns the amounts of all transfers on the node's chain, from genesis to its head. */
       const transfersOf = (node: number): bigint[] => {
         const { core } = simulation.nodes[node]!
         const amounts: bigint[] = []
@@ -60,18 +63,21 @@ describe('P098, P099: a reorganisation', () => {
       simulation.heal(cut)
       simulation.runUntil(SIM_EPOCH_MS + 180_000)
 
-      // Where both halves speak at once there are turns within each of them, too; what counts is the one after healing.
+      // Parallel proposals also cause reorganisations within each half. Only those after healing
+      // matter here.
       const turned = told.filter(({ at, event }) => at >= APART_UNTIL && event.ancestorHeight >= common - 1 && event.ancestorHeight < heads[0]!.height)
       const losers = [...new Set(turned.map(({ node }) => node))].sort()
       expect(['0,1', '2,3']).toContain(losers.join())
       for (const { event } of turned) expect(event.depth).toBeGreaterThan(0)
-      // Depth and last common block name the height that was the head: that of the half's own chain, or of a block on top of it.
+      // Depth plus ancestor height is the height of the old head, which is the tip of the half's
+      // own chain or a block on top of it.
       for (const loser of losers) {
         const [first] = turned.filter(({ node }) => node === loser)
         expect(first!.event.depth + first!.event.ancestorHeight).toBeGreaterThanOrEqual(heads[loser]!.height)
       }
 
-      // The state of whoever turned is that of the new branch, computed again from the last common block.
+      // Every node has the state of the winning branch, which re-executing its final block
+      // confirms.
       for (const { core } of simulation.nodes) {
         const { final } = core.tree
         expect(final.height).toBeGreaterThan(heads[0]!.height)
@@ -79,7 +85,7 @@ describe('P098, P099: a reorganisation', () => {
         const again = executeBlock(core.rules, parent.state!, parent.hashBytes, final.header, final.transactions!)
         expect(again.ok && toHex(again.value.root)).toBe(toHex(final.header.stateRoot))
       }
-      // Both transfers are on every node's chain, whichever branch they began on.
+      // Both transfers are on every node's chain, whichever branch first included them.
       for (const node of [0, 1, 2, 3]) expect(transfersOf(node)).toEqual([1000n, 1002n])
     }
   )

@@ -8,7 +8,7 @@ import { defaultRoom } from './testing/defaultRoom'
 
 it('resubmits only the transfers that the surviving chain lacks, after their nonces are used', async () => {
   const { sim, observer, core, pass, join } = defaultRoom(5)
-  // The simulator records the intended fork as a violation.
+  // The fork is intentional, so ignore the violation that the simulator reports.
   observer.violation = () => undefined
   const blocks = new Map()
   const sent = []

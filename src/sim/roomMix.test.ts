@@ -16,13 +16,13 @@ describe('the room mix', () => {
     for (const run of runs) expect(decodeRun(encodeRun(run))).toEqual(run)
   })
 
-  it('has partitions from seconds to more than half an hour', () => {
+  it('includes partitions that last from seconds to more than half an hour', () => {
     const lengths = runs.flatMap(({ plan }) => plan.filter(({ kind }) => kind === 'partition').map(({ at, until }) => until - at))
     expect(Math.min(...lengths)).toBeLessThan(5000)
     expect(Math.max(...lengths)).toBeGreaterThan(1_800_000)
   })
 
-  it('forces a restart only where the authority was restored', () => {
+  it('forces a restart only if the authority was restored from a backup', () => {
     for (const { plan } of runs) expect(plan.some(({ kind }) => kind === 'anchor')).toBe(plan.some(({ kind }) => kind === 'wipe'))
   })
 })
@@ -36,7 +36,7 @@ it.each([
   expect(() => simulation.run()).not.toThrow()
 })
 
-describe('its faults', () => {
+describe('room mix faults', () => {
   const founders = { visitors: false, membership: MEMBERSHIP_INVITED, heartbeatTtl: 16, minCommittee: 4 }
 
   it('close the links across a partition and reopen them', () => {
@@ -59,7 +59,7 @@ describe('its faults', () => {
     expect(room.sim.nodes[0].life).toBe(1)
   })
 
-  it('end a run when a liar holds a third of a shrunken validator set', () => {
+  it('end the run when a Byzantine node holds a third of a shrunken validator set', () => {
     const room = defaultRoom(4, { ...founders, minCommittee: 1, byzantine: 1, stopsAtBound: true }, [{ kind: 'liar', node: 3, lie: 'replay', at: 0 }])
     room.pass(6)
     expect(room.sim.isOutOfBound).toBe(false)

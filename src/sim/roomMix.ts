@@ -1,7 +1,8 @@
 /**
- * The default fault mix: a room with the genesis parameters of `npm start` and an authority, under
- * the faults that put recovery at risk. A room without liars is open and recovers crash-safely. A
- * room with liars is invited, because only proven recovery promises to tolerate them.
+ * Plans the default fault mix: a room with an authority and the genesis parameters of `npm start`,
+ * under the faults that put recovery at risk. A room without Byzantine nodes is open and uses
+ * crash-safe recovery. A room with Byzantine nodes is invitation-only, because only proven recovery
+ * tolerates them.
  */
 import { operatorAfterRestore, planLiars, WRITES } from './faultPlan'
 import type { Fault } from './faultPlan'
@@ -12,28 +13,34 @@ import type { Scenario } from './scenario'
 
 type Range = readonly [number, number]
 
-/** A silent link closes when a ping times out: 15 s after the next of the pings, which are 5 s apart. */
+/** Time until a dead link closes. Pings are sent every 5 s and time out after 15 s. */
 const LINK_TIMEOUT_MS: Range = [15_000, 20_000]
-/** From the end of a partition until its closed links are dialled again. */
+/** Time from the end of a partition until its closed links are redialled. */
 const REDIAL_MS: Range = [0, 5000]
-/** From a goodbye until the page is gone. */
+/** Time from a node's goodbye until its page closes. */
 const GOODBYE_MS = 300
 const FIRST_FAULT_MS = 10_000
-/** The share of a run that has faults. */
+/** The fraction of a run in which faults occur. */
 const FAULTY_SHARE = 0.7
-/** A run has at least this long after its last fault, which an operator and the settling need. */
+/**
+ * Minimum time that a run continues after its faults have ended, so that the room can recover and
+ * settle.
+ */
 const MIN_CALM_MS = 90_000
-/** How long the operator of a restored authority may take before progress is demanded. */
+/** Time allowed for the operator of a restored authority to act before liveness is required. */
 const OPERATOR_MS = 30_000
 
 export interface RoomMixOptions extends Pick<Scenario, 'seed' | 'family' | 'mode' | 'liars' | 'virtualMs' | 'mutant' | 'blockIntervalMs'> {
-  /** Null: 4 to 7, by the seed. */
+  /** If null, the seed picks 4 to 7 nodes. */
   nodes: number | null
-  /** Null: one for even seeds, none for odd seeds. */
+  /** If null, even seeds have one Byzantine node and odd seeds have none. */
   byzantine: number | null
 }
 
-/** A long partition extends the run beyond `virtualMs`. */
+/**
+ * Builds the scenario and fault plan for a seed. A long partition extends the run beyond
+ * `virtualMs`.
+ */
 export function roomMixRun(options: RoomMixOptions): Run {
   const random = new Random(options.seed, streams.roomMix)
   const byzantine = options.byzantine ?? 1 - (options.seed % 2)
@@ -58,7 +65,8 @@ export function roomMixRun(options: RoomMixOptions): Run {
     socialPerMinute: 0
   }
   const liars = planLiars(room, random)
-  // A clone's second node comes after the members, and the simulation clones all liars or none.
+  // The second node of each clone is numbered after the members. The simulation clones either all
+  // Byzantine nodes or none.
   const clones = liars.every(fault => fault.kind === 'liar' && fault.lie === 'clone') ? byzantine : 0
   const twins = range(members, clones).map((node): Fault => ({ kind: 'liar', node, lie: 'clone', at: 0 }))
   const planner = new Planner(random, members, clones, Math.floor(options.virtualMs * FAULTY_SHARE))
@@ -104,7 +112,7 @@ class Planner {
     return this.#faults
   }
 
-  /** Up to so many times for each minute of faults. */
+  /** Calls `add` a random number of times, up to `perMinute` for each minute of the fault phase. */
   #repeat(perMinute: number, add: () => unknown): void {
     for (let left = this.random.between(0, Math.ceil((perMinute * this.endMs) / 60_000)); left > 0; left--) add()
   }
@@ -126,7 +134,10 @@ class Planner {
     this.#faults.push({ kind: 'crash', node, writes: this.random.pick(WRITES), ...span })
   }
 
-  /** The authority is mostly in the minority, with one node of each clone, and often restarts there. */
+  /**
+   * Adds a partition. The authority's side is usually the minority and gets one node of each clone.
+   * The authority often restarts during the partition.
+   */
   #partition({ at, until }: { at: number; until: number }): void {
     const { random } = this
     const left = [...new Set([0, ...this.#someVisitors(300), ...range(this.members - this.clones, this.clones)])]
@@ -151,7 +162,7 @@ class Planner {
     const afterMs = random.below(on === 'call' ? 400 : 30)
     const downMs = random.between(300, 5000)
     const { at, until } = this.#span([20_000, 120_000])
-    // The authority is back by the end of the faults.
+    // The authority must be back online by the end of the fault phase.
     const latest = Math.min(until, this.endMs - afterMs - downMs)
     if (at < latest) this.#faults.push({ kind: 'interrupt', on, afterMs, downMs, writes: random.pick(WRITES), restores, at, until: latest })
   }

@@ -1,4 +1,4 @@
-/** How rooms lived, in lines for people. */
+/** Formats the results of room simulations for the command line. */
 import type { RoomReport } from './liveThrough'
 
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
@@ -9,7 +9,7 @@ export function lineOfRoom({ seed, finalHeight, diedAtMs, anchors, alarms, peopl
   return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, anchors ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
-/** All runs together. */
+/** Summarises all runs. */
 export function linesOfRooms(reports: readonly RoomReport[]): string[] {
   const sum = (of: (report: RoomReport) => number): number => reports.reduce((total, report) => total + of(report), 0)
   const dead = reports.flatMap(({ diedAtMs }) => diedAtMs ?? []).sort((a, b) => a - b)

@@ -3,18 +3,18 @@ import { RoomWatch } from './roomWatch'
 
 const LIMITS = { rowLimit: 4, singleProposal: true, pauseLimitMs: 30_000, keepsSeats: true }
 
-describe('the bounds of a room’s life', () => {
-  it('L5: four heights in a row may wait for a later one, a fifth may not', () => {
+describe('RoomWatch', () => {
+  it('L5: allows four consecutive heights to be finalised late, but not five', () => {
     const room = new RoomWatch(LIMITS, 0)
     room.risen(2000, 0, 1)
     room.risen(12_000, 1, 6)
     expect(() => room.risen(24_000, 6, 12)).toThrow(/^L5: 5 heights in a row, up to 11/)
-    // A liar's own turns do not count: how many it has one after the other is chance.
+    // A height that a Byzantine proposer disrupted resets the count.
     room.risen(36_000, 12, 20, height => height === 16)
     expect(() => room.risen(50_000, 20, 28, height => height === 22)).toThrow(/^L5: 5 heights in a row, up to 27/)
   })
 
-  it('L6: one block a height and node; the same one again is no second one', () => {
+  it('L6: allows one proposal per node and height, and ignores a repeat on the same parent', () => {
     const room = new RoomWatch(LIMITS, 0)
     room.proposed(1, 7, 'aa')
     room.proposed(1, 7, 'aa')
@@ -23,7 +23,7 @@ describe('the bounds of a room’s life', () => {
     expect(() => room.proposed(1, 7, 'bb')).toThrow(/^L6: node 1 proposes at 7/)
   })
 
-  it('L7: a pause counts while people are there, and is told once', () => {
+  it('L7: counts a pause only while the room is occupied, and reports it once', () => {
     const room = new RoomWatch(LIMITS, 0)
     for (let now = 0; now <= 60_000; now += 1000) room.look(now, false, 0)
     expect(room.figures).toEqual({ peopledMs: 0, quietMs: 0, longestMs: 0 })
@@ -36,7 +36,7 @@ describe('the bounds of a room’s life', () => {
     expect(() => room.look(125_000, true, 1)).toThrow(/^L7/)
   })
 
-  it('L8: who has a seat and is here keeps it; who never had one does not miss it', () => {
+  it('L8: reports an online validator that leaves the set, but not a node that was never in it', () => {
     const room = new RoomWatch(LIMITS, 0)
     const here = [
       { index: 0, key: 'aa' },
@@ -48,7 +48,7 @@ describe('the bounds of a room’s life', () => {
     expect(() => room.seats(16, here, new Map([['bb', 1]]))).toThrow(/^L8: node 0 is here and votes no more after 16; 1 do/)
   })
 
-  it('judges nothing that the scenario does not limit', () => {
+  it('skips the checks that the scenario disables', () => {
     const room = new RoomWatch({ rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }, 0)
     room.look(0, true, 0)
     room.look(900_000, true, 0)

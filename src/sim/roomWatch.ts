@@ -1,38 +1,51 @@
 /**
- * How a room lives, as its people see it, and the bounds that a scenario may set for that (L5–L8). Judged by what honest nodes make final and propose, never by what they say
- * about themselves.
+ * Measures a room's availability as its users experience it, and checks the limits that a scenario
+ * may set on it (L5–L8). The checks use what honest nodes finalise and propose, never the status
+ * that they report.
  */
 import { Violation } from './violation'
 
-/** From so long after the newest final block on the time counts as time without one, ms: two intervals, and a moment. */
+/**
+ * A pause counts towards `quietMs` only beyond this length, which is two block intervals plus a
+ * margin.
+ */
 const QUIET_AFTER_MS = 5000
-/** Heights whose proposals are remembered: more than any room is ahead of its final block. */
+/**
+ * Number of heights whose proposals are retained. No room gets this far ahead of its final block.
+ */
 const KEPT_HEIGHTS = 512
 
-/** 0 and false: not judged. */
+/** A value of 0 or false disables a check. */
 export interface RoomLimits {
-  /** L5: so many heights in a row at which no liar was first in line may become final by a later one only, not in their own round. */
+  /**
+   * L5: the maximum number of consecutive heights that are finalised only through a later block
+   * instead of in their own round. Heights that a top-ranked Byzantine proposer disrupted do not
+   * count.
+   */
   rowLimit: number
-  /** L6: an honest node makes one block a height on notarised parents. */
+  /** L6: an honest node proposes only one block per height on notarised parents. */
   singleProposal: boolean
-  /** L7: the longest time without a new final block while the server and somebody else who is honest are there, ms. */
+  /**
+   * L7: the maximum time without a new final block while the room is occupied, meaning that the
+   * server and another honest node are online.
+   */
   pauseLimitMs: number
-  /** L8: an honest validator that is here all the time stays one. */
+  /** L8: an honest validator that stays online remains in the validator set. */
   keepsSeats: boolean
 }
 
 interface SimSeat {
   index: number
-  /** Public key, hex. */
+  /** The public key in hex. */
   key: string
 }
 
 export interface RoomFigures {
-  /** While the server and somebody else who is honest were there, virtual ms. */
+  /** The virtual time during which the server and another honest node were online. */
   peopledMs: number
-  /** Of these, without a new final block. */
+  /** The part of `peopledMs` spent waiting for an overdue final block. */
   quietMs: number
-  /** The longest pause, the present one included. */
+  /** The longest pause, including the current one. */
   longestMs: number
 }
 
@@ -40,11 +53,11 @@ export class RoomWatch {
   readonly #figures: RoomFigures = { peopledMs: 0, quietMs: 0, longestMs: 0 }
   #peopled = false
   #countedTo: number
-  /** When the newest block became final, or when somebody came to an empty room. */
+  /** When the newest block was finalised or the room became occupied, whichever is later. */
   #since: number
   #told = false
   readonly #seated = new Set<number>()
-  /** By height and node: the parent of its block. */
+  /** The parent hash of each proposal, keyed by height and then by node index. */
   readonly #proposed = new Map<number, Map<number, string>>()
 
   constructor(
@@ -59,7 +72,7 @@ export class RoomWatch {
     return this.#figures
   }
 
-  /** The present time without a new final block, ms. */
+  /** The length of the current pause in finality. */
   get pauseMs(): number {
     return this.#countedTo - this.#since
   }
@@ -74,7 +87,10 @@ export class RoomWatch {
     this.#countedTo = now
   }
 
-  /** @param peopled whether the server and somebody else who is honest are there. @throws Violation L7, once a pause */
+  /**
+   * @param isOccupied whether the server and another honest node are online
+   * @throws Violation L7, at most once per pause
+   */
   look(now: number, peopled: boolean, height: number): void {
     this.#countTo(now)
     if (!peopled || !this.#peopled) this.#since = now
@@ -85,7 +101,11 @@ export class RoomWatch {
     throw new Violation('L7', `nothing has become final for ${(this.pauseMs / 1000).toFixed(1)} s although people are there (final ${height})`)
   }
 
-  /** @param honest nodes that have been here from the start. @param voters who votes after `height`; undefined: not known. @throws Violation L8 */
+  /**
+   * @param honest the honest nodes that have been online since the start
+   * @param voters the validator weights after `height`, or undefined if they are unknown
+   * @throws Violation L8
+   */
   seats(height: number, honest: readonly SimSeat[], voters: ReadonlyMap<string, number> | undefined): void {
     if (!this.limits.keepsSeats || voters === undefined) return
     for (const { index, key } of honest) {
@@ -95,8 +115,9 @@ export class RoomWatch {
   }
 
   /**
-   * The newest height that is final anywhere has risen.
-   * @param isSpoilt whether a liar was first in line at a height, and made use of it: chance alone says how often in a row
+   * Records that the highest final height across all nodes has advanced.
+   * @param isDisrupted whether a top-ranked Byzantine proposer disrupted a height. Such heights do
+   *   not count, because the random ranking can produce any number of them in a row.
    * @throws Violation L5
    */
   risen(now: number, from: number, to: number, isSpoilt: (height: number) => boolean = () => false): void {
@@ -113,7 +134,10 @@ export class RoomWatch {
     }
   }
 
-  /** An honest node makes a block on a notarised parent in the round that it is in. @throws Violation L6 */
+  /**
+   * Records that an honest node proposed on a notarised parent in its current round.
+   * @throws Violation L6
+   */
   proposed(node: number, height: number, parent: string): void {
     if (!this.limits.singleProposal) return
     let nodes = this.#proposed.get(height)

@@ -13,14 +13,14 @@ const changed = (change: (file: { scenario: Record<string, unknown>; faults: unk
   return JSON.stringify(file)
 }
 
-describe('runs as text', () => {
-  it('come back as they were, on one line', () => {
+describe('run files', () => {
+  it('round-trip through one line of JSON', () => {
     expect(encodeRun(run)).not.toContain('\n')
     expect(decodeRun(encodeRun(run))).toEqual(run)
     expect(decodeRun(encodeRun({ scenario: { ...scenario, mutant: null }, plan: [] }))).toEqual({ scenario: { ...scenario, mutant: null }, plan: [] })
   })
 
-  it('a run of any mutant comes back with what its bug needs, the genesis too', () => {
+  it('round-trip the scenario of every mutant', () => {
     for (const mutant of MUTANTS) {
       const its: Scenario = { ...scenario, ...mutant.scenario, mutant }
       expect(decodeRun(encodeRun({ scenario: its, plan: [] })).scenario, mutant.name).toEqual(its)
@@ -42,7 +42,7 @@ describe('runs as text', () => {
     ['no mutant "gremlin"', changed(file => void (file.scenario.mutant = 'gremlin'))],
     ['no family "martian"', changed(file => void (file.scenario.family = 'martian'))],
     ['Event 1 of the fault plan', changed(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
-  ])('%s: refused with a sentence', (reason, text) => {
+  ])('are rejected when invalid: %s', (reason, text) => {
     expect(() => decodeRun(text)).toThrow(reason)
   })
 })

@@ -1,6 +1,7 @@
 /**
- * One run as text: the scenario and the plan of its faults, on one line of JSON. It is a file of its own (`--replay`), and the first line of an exported event log, whose
- * other lines are those of eventLog.ts (docs/SIMULATOR.md).
+ * Serialises a run, meaning a scenario and its fault plan, as one line of JSON. The line is either
+ * a file of its own (`--replay`) or the first line of an exported event log, whose other lines come
+ * from eventLog.ts. See docs/SIMULATOR.md.
  */
 import { RECOVERY_MODES } from '../core/consensus/recoveryMode'
 import { familyModule } from '../core/families/registry'
@@ -12,10 +13,10 @@ import { RECOVERY_REVISION } from './recoveryRevision'
 import { LIAR_KINDS, STANDARD } from './scenario'
 import type { Scenario } from './scenario'
 
-/** Of the format of runs and logs. */
+/** Version of the format of run files and event logs. */
 const VERSION = 1
 
-/** Numbers that a file may set, besides those of STANDARD. */
+/** Scenario fields that every file must set, because `STANDARD` has no default for them. */
 const OWN_NUMBERS = ['seed', 'nodes', 'byzantine']
 
 export interface Run {
@@ -23,7 +24,7 @@ export interface Run {
   plan: FaultPlan
 }
 
-/** Parts of a scenario that are functions are not in the text; a mutant comes back with its name. */
+/** Serialises a run. The scenario's functions are omitted, and a mutant is stored by name. */
 export function encodeRun({ scenario, plan }: Run): string {
   const { mutant, familyOf: _familyOf, genesis: _genesis, ...plain } = scenario
   return JSON.stringify({
@@ -35,7 +36,7 @@ export function encodeRun({ scenario, plan }: Run): string {
   })
 }
 
-/** @throws Error with a sentence for people when the text is no run */
+/** @throws Error with a user-facing message if the text is not a valid run */
 export function decodeRun(text: string): Run {
   let value: unknown
   try {
@@ -72,7 +73,7 @@ function scenarioOf(fields: Record<string, unknown>): Scenario {
 
 const OPTIONAL_NUMBERS = ['anchorAfterMs', 'openMarkMs', 'rules']
 
-/** @returns what is wrong with a field, or null */
+/** @returns the reason why the field is invalid, or null if it is valid */
 function wrong(name: string, field: unknown): string | null {
   const isNumber = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
   if (OWN_NUMBERS.includes(name)) return Number.isSafeInteger(field) && isNumber(field) ? null : 'must be a whole number'

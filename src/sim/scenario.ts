@@ -1,4 +1,7 @@
-/** What one simulated run is made of. A scenario and a seed are one history. */
+/**
+ * Defines the parameters of a simulated run and their common presets. A scenario, including its
+ * seed, determines the whole run.
+ */
 import { MEMBERSHIP_INVITED } from '../core/consensus/validatorSet'
 import type { RankedRounds } from '../core/consensus/rankedRounds'
 import type { ChainRules } from '../core/chain/execute'
@@ -11,16 +14,28 @@ import type { CommitBatch } from '../node/ports'
 import type { Invariant } from './violation'
 
 /**
- * What a liar does with the real node's output. `equivocate`: two blocks at its turn, one per half, and votes for both. `twoFaces`: the same, but it never
- * votes, so that no half has a quorum. `doubleVote`: signs every block and every finalisation it hears of. `withhold`: each message reaches some. `forge`: a damaged
- * copy of each message. `silent`: makes and votes for nothing. `height`: boasts of final blocks. `replay`: says again what it heard long ago. `grind`: makes many
- * variants of its block and shows the one with the lowest hash. `sybil`: registers as many agents as the network takes. `ahead`: its blocks carry times to come.
- * `impostor`: makes blocks at the turns of others, with their claims or with old ones of its own. `foreign`: its heartbeats name blocks of another chain. `flood`: blocks
- * without parents, and transactions that wait for others. `lyingSnapshot`: honest but for the states that it serves: damaged parts, and now and then a damaged manifest.
- * `stalledServer`: honest but for parts of states, which it never sends.
+ * The ways in which a Byzantine node alters the output of a real node:
+ * - `equivocate` proposes two blocks, sends each to half of the nodes, and votes for both.
+ * - `twoFaces` does the same but never votes, so neither half has a quorum.
+ * - `doubleVote` signs every block and every finalisation that it receives.
+ * - `withhold` sends each message to only some nodes.
+ * - `forge` sends a corrupted copy of each message.
+ * - `silent` never proposes or votes.
+ * - `height` overstates its final height.
+ * - `replay` resends old messages.
+ * - `grind` builds many variants of its block and publishes the one with the lowest hash.
+ * - `sybil` registers as many agents as the network accepts.
+ * - `ahead` proposes blocks with future timestamps.
+ * - `impostor` proposes in other nodes' turns, using their claims or its own old ones.
+ * - `foreign` sends heartbeats that reference blocks of another chain.
+ * - `flood` sends orphan blocks and transactions that cannot be included yet.
+ * - `lyingSnapshot` serves corrupted snapshot chunks and sometimes a corrupted manifest.
+ * - `stalledServer` never sends the snapshot chunks that peers request.
+ * - `clone` runs the honest program on two nodes with the same key.
+ * - `gate` is honest but forwards no messages from other nodes.
  *
- * Those from `lateShow` on think (src/sim/liars/): they time what they say, leave others out, or seem to be more than one. `clone`: the honest program, run by two nodes with one key.
- * `gate`: honest, but hands nothing on that others have said.
+ * The behaviours from `lateShow` onwards are strategic. They time their messages, exclude other
+ * nodes, or pose as several nodes. See src/sim/adversaries/.
  */
 export const LIAR_KINDS = [
   'equivocate',
@@ -53,141 +68,198 @@ export const LIAR_KINDS = [
 export type LiarKind = (typeof LIAR_KINDS)[number]
 
 /**
- * Those of a standard run. A node asks for a state when it is 128 blocks behind, which such a run has no time for, so who lies about states is left to stateSync.test.ts; those who think
- * need a stage of their own (liars/attacks.ts).
+ * The behaviours used in a standard run. Such a run is too short for a node to fall 128 blocks
+ * behind and request a snapshot, so stateSync.test.ts covers the snapshot behaviours. The strategic
+ * behaviours need their own scenarios (adversaries/attacks.ts).
  */
 const STANDARD_LIARS = LIAR_KINDS.slice(0, LIAR_KINDS.indexOf('lyingSnapshot'))
 
-/** Deliberate bugs. Each must be caught by the checkers, or the simulator proves nothing. */
+/** A deliberate bug that the checkers must catch, to show that they work. */
 export interface Mutant {
   name: string
-  /** What it breaks, in a line. */
+  /** A one-line description of the bug. */
   breaks: string
-  /** Invariants of which one has to break. */
+  /** The run must violate one of these invariants. */
   finds: readonly Invariant[]
   rounds?: typeof RankedRounds
   coordinator?: NodeOptions['coordinator']
-  /** Other rules of blocks and transactions, on every node. */
+  /** Replaces block and transaction rules on every node. */
   rules?: (rules: ChainRules) => Partial<Pick<ChainRules, 'familyOf' | 'transactions'>>
-  /** The checkers compute by the same wrong rules, as they would with a bug that nobody knows of: only what they judge by themselves can find it. */
+  /**
+   * Makes the checkers use the same faulty rules, as they would with an unknown bug. Only their
+   * independent checks can then detect it.
+   */
   everywhere?: boolean
-  /** Other bounds of a node. */
+  /** Replaces the node's resource limits. */
   limits?: NodeOptions['limits']
-  /** What goes to the disk instead. */
+  /** Alters each batch before it is stored. */
   commit?: (batch: CommitBatch) => CommitBatch
-  /** The disk accepts every promise, whatever it has promised before: without it the second line of defence would hide the bug. */
+  /**
+   * The store accepts every signing record without checking for conflicts. Otherwise this second
+   * line of defence would hide the bug.
+   */
   blindStore?: boolean
-  /** The disk answers before anything is written. */
+  /** The store acknowledges a signing record before writing it. */
   hastyStore?: boolean
-  /** The disk forgets all promises in a crash. */
+  /** The store loses all signing records in a crash. */
   forgetVotes?: boolean
-  /** The mark beside the database (storage.ts) follows final blocks only, not promises. */
+  /** The watermark (simStore.ts) tracks the final height instead of the highest signing record. */
   lowMark?: boolean
-  /** Answers about unfinalised rounds leave out certificates. */
+  /** Replies about unfinalised rounds omit certificates. */
   withholdProofs?: boolean
   taste?: (node: number, header: Header) => number
-  /** What brings it to light soonest. */
+  /** The scenario overrides that expose the bug soonest. */
   scenario?: Partial<Scenario>
-  /** Seeds that suffice to kill it. */
+  /** The number of seeds that is enough to catch the bug. */
   seeds?: number
-  /** The one of them that did so last, to be tried first; left out: 1. */
+  /** The seed that last caught the bug, which is tried first. Defaults to 1. */
   seenWith?: number
 }
 
 export interface Scenario {
   seed: number
-  /** As NodeOptions has them. */
+  /** This field and the next two are passed on to `NodeOptions`. */
   anchorAfterMs?: number | null
   recovery?: NodeOptions['recovery']
   renewsRules?: boolean
-  /** Version of the rules; left out: the newest. Version 3 brings its epochs along. */
+  /** The rules version. Defaults to the newest. Version 3 also sets its own epoch parameters. */
   rules?: number
   family: string
-  /** Number of the family's mode. */
+  /** The index of the family's mode. */
   mode: number
   nodes: number
-  /** The last `byzantine` of the nodes lie. */
+  /** The number of Byzantine nodes. They have the highest indices. */
   byzantine: number
-  /** Which lies they may choose from. */
+  /** The behaviours that a Byzantine node may be given. */
   liars: readonly LiarKind[]
-  /** Chance in 1000 that a liar is honest up to some time of the run. Most lies convict whoever tells them: a liar that begins at the start has no vote at height 30. */
+  /**
+   * The probability, in permille, that a Byzantine node behaves honestly until a random time. Most
+   * behaviours get the node convicted, so one that misbehaves from the start has lost its vote by
+   * height 30.
+   */
   lateLiarMilli: number
   virtualMs: number
-  /** Faults stop here (global stabilisation time); afterwards liveness is demanded. */
+  /** The global stabilisation time. Faults end here, and liveness is required afterwards. */
   healAtMs: number
   blockIntervalMs: number
   slotMs: number
   epochLength: number
   lookahead: number
   /**
-   * Long by default: f < n/3 is promised for every validator set, and a set that shrinks because honest heartbeats are held up can hold a third of liars.
-   * Scenarios about membership set it short and have no liars.
+   * Long by default, because the guarantees assume f < n/3 in every validator set. If delayed
+   * heartbeats shrink the set, Byzantine nodes can make up a third of it. Membership scenarios use
+   * a short value and no Byzantine nodes.
    */
   heartbeatTtl: number
-  /** 1 here: a committee that falls back to its senior would leave nothing to break. */
+  /**
+   * 1 by default, because a committee that falls back to its longest-registered member would leave
+   * no consensus to test.
+   */
   minCommittee: number
-  /** Of the genesis (R12). 0: no leak, and the first node is the room's authority. */
+  /**
+   * The genesis parameter for the inactivity leak (R12). If 0, there is no leak and node 0 is the
+   * room's authority.
+   */
   leakAfter: number
   latencyMs: readonly [number, number]
-  /** Faults are planned from these by the seed (faultPlan.ts); each kind whose figure is above 0 happens at least once in the faulty phase. */
-  /** Chances per message in 1000, all through the faulty phase: lost, doubled, held up for up to `extraDelayMs`, overtaken. */
+  /**
+   * faultPlan.ts derives the faults from the seed and the rates below. Every kind with a rate above
+   * 0 occurs at least once in the fault phase.
+   */
+  /**
+   * Probabilities per message, in permille, of loss, duplication, a delay of up to `extraDelayMs`,
+   * and reordering. They apply throughout the fault phase.
+   */
   lossMilli: number
   duplicateMilli: number
   delayMilli: number
   extraDelayMs: number
   reorderMilli: number
-  /** Chances per virtual second in 1000. */
+  /** This rate and the following ones are probabilities per virtual second, in permille. */
   partitionMilli: number
-  /** A link, or all links of a node, holds everything back and then delivers in a burst. */
+  /** One link, or every link of a node, holds messages back and then delivers them in a burst. */
   clogMilli: number
-  /** Power off, with the last writes there, torn or lost. */
+  /** A node loses power. Its latest writes are kept, torn or lost. */
   crashMilli: number
-  /** The database is gone or replaced by a backup, the key is kept. Hits only as many honest nodes as the third of the weight that may fail has room for (faultPlan.ts). */
+  /**
+   * A node's database is deleted or replaced by a backup, but its key survives. This affects only
+   * as many honest nodes as the bound f < n/3 allows (faultPlan.ts).
+   */
   wipeMilli: number
   freezeMilli: number
-  /** A clock that runs up to a tenth too fast or slow for a while, and is then set right. */
+  /** A clock runs up to 10 % fast or slow for a while and is then resynchronised. */
   clockMilli: number
-  /** A break: some close their tabs and open them again together; node 0 stays, and anchors the room anew when there is no quorum (R12). */
+  /**
+   * Several users close their tabs and later reopen them together. Node 0 stays online and issues a
+   * recovery checkpoint if there is no quorum (R12).
+   */
   breakMilli: number
   diskMs: readonly [number, number]
-  /** In each life the first promise waits so long for the mark beside the database, and all that follow with it; left out: not at all. */
+  /**
+   * The time that a node needs to open its watermark after each start. The first signing record and
+   * all records behind it wait that long. Defaults to 0.
+   */
   openMarkMs?: number
-  /** Lasting clock error of each node: offset up to so many ms, rate up to so many parts in 1000. */
+  /** The maximum permanent error of each node's clock: an offset in ms and a drift in permille. */
   clockOffsetMs: number
   clockDriftMilli: number
   transfersPerMinute: number
-  /** Memes, reactions, alliances and the like, all nodes together. */
+  /** The rate of memes, reactions, alliances and similar transactions, summed over all nodes. */
   socialPerMinute: number
-  /** Each does what its personality would (society.ts), in the place of whatever chance picks. */
+  /** If true, each agent acts according to its personality (society.ts) instead of at random. */
   society: boolean
-  /** Of the genesis. Where anybody may register, a sybil outvotes the others: f < n/3 is no longer given. */
+  /**
+   * The membership policy in the genesis. With open registration a Sybil attacker can outvote the
+   * others, so f < n/3 no longer holds.
+   */
   membership: number
   taste: boolean
-  /** The founders have registered their space before the first block: for runs that would be over before space counts. */
+  /**
+   * Registers the founders' plots in the genesis, for runs that would end before a newly registered
+   * plot counts.
+   */
   plots: boolean
-  /** A room as a server opens it: its genesis has no other agent and the parameters of every new room. The others are there while the plan has them visit. */
+  /**
+   * Simulates a room as a server opens it, with the default parameters and the server as the only
+   * founder. The other nodes are online only during their visits in the fault plan.
+   */
   visitors: boolean
-  /** With `visitors`: so many nodes, the first, keep every block as servers do. Only node 0 is the authority. */
+  /**
+   * With `visitors`, the first `servers` nodes archive every block as servers do. Only node 0 is
+   * the authority.
+   */
   servers: number
-  /** The run ends unjudged once the liars hold a third of a validator set, where no guarantee applies. */
+  /**
+   * Ends the run without final checks once Byzantine nodes hold a third of a validator set, because
+   * no guarantee applies then.
+   */
   stopsAtBound: boolean
-  /** Whoever hears a gossip message hands it on to all others, as gossip does: what a liar shows to one, everybody has a moment later. */
+  /**
+   * Makes every node forward the gossip that it receives, so a message that a Byzantine node sends
+   * to one node soon reaches all of them.
+   */
   handsOn: boolean
-  /** Where space decides, the liars' plots have so many leaves, a power of two; 0: as many as everybody's. */
+  /**
+   * The number of leaves, a power of two, in each Byzantine node's plot. If 0, their plots have the
+   * same size as the others.
+   */
   liarLeaves: number
-  /** So many liars run two nodes with one key, each with a database of its own: the last nodes have the keys of as many before them. */
+  /**
+   * The number of Byzantine keys that run on two nodes with separate databases. The last `clones`
+   * nodes reuse the keys of the `clones` nodes before them.
+   */
   clones: number
-  /** So many nodes, the last, are not in the genesis. */
+  /** The number of nodes that are not in the genesis. They have the highest indices. */
   newcomers: number
-  /** Bounds of the room's life (roomWatch.ts); 0 and false: not judged. */
+  /** Limits for the checks L5–L8 (roomWatch.ts). A value of 0 or false disables a check. */
   rowLimit: number
   singleProposal: boolean
   pauseLimitMs: number
   keepsSeats: boolean
   mutant: Mutant | null
-  /** Other families in the place of the real ones: the lab's unsound rules. */
+  /** Replaces the real families. The lab uses this for flawed rules. */
   familyOf?: (genesis: Genesis) => FamilyOf
-  /** Other parts of the genesis, made from the nodes' keys. */
+  /** Overrides genesis options, given the nodes' signers. */
   genesis?: (signers: readonly Signer[]) => Partial<NetworkOptions>
 }
 
@@ -241,8 +313,7 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
   mutant: null
 }
 
-/** No fault at all, exact clocks, no tastes: what is left is the protocol at its own pace. */
-/** A network in which nobody may anchor: who has no quorum waits for the others. */
+/** A network without an authority. Nodes that lack a quorum must wait for the others. */
 export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
 
 export const CALM = {
@@ -266,8 +337,9 @@ export const CALM = {
 } as const satisfies Partial<Scenario>
 
 /**
- * People who come and go and a person who lets the room go on without them, nothing else: where those who are missing are merely cut off, an anchor or a leak makes two rooms of one,
- * and no rule can mend that.
+ * The only faults are users who leave and return, and an operator restarts the chain without them.
+ * Partitions are excluded, because a recovery checkpoint or a leak would fork the room if the
+ * missing nodes were still running, and no rule can prevent that.
  */
 export const BREAKS = {
   ...CALM,
@@ -279,5 +351,5 @@ export const BREAKS = {
   minCommittee: 4
 } as const satisfies Partial<Scenario>
 
-/** The same in a room that has no authority and leaks instead. */
+/** Like `BREAKS`, but the room has no authority and relies on the inactivity leak. */
 export const LEAKS = { ...BREAKS, minCommittee: 1, leakAfter: 40 } as const satisfies Partial<Scenario>

@@ -3,7 +3,7 @@ import { GenerationMap } from '../core/crypto/generationMap'
 import { Random } from './random'
 import { SeenBook } from './seenBook'
 
-it('each node remembers and forgets as by a map of its own, and starts with nothing', () => {
+it('behaves like a separate GenerationMap for each node, and is empty after a restart', () => {
   const random = new Random(1)
   const book = new SeenBook(3, 8)
   const start = node => [book.open(node), new GenerationMap(8)]
@@ -13,7 +13,7 @@ it('each node remembers and forgets as by a map of its own, and starts with noth
     const [node, id] = [random.below(3), String(random.below(16))]
     if (random.chance(10)) nodes[node] = start(node)
     const [shared, own] = nodes[node]
-    // The same bytes come as one object for a while, and then as another.
+    // The same id occasionally arrives as a new object.
     if (!messages.has(id) || random.chance(100)) messages.set(id, { id, marks: null })
     expect(shared.get(messages.get(id))).toBe(own.get(id))
     if (random.chance(300)) continue

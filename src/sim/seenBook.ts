@@ -1,24 +1,31 @@
 /**
- * Which node has seen which message, for all nodes of a run in one row that the message carries: they ask for it at about the same time, and a map of each one's own would be in no
- * processor's cache. Each node remembers and forgets as by its own `GenerationMap`.
+ * Tracks which nodes have seen each message, in one array that the message carries. All nodes look
+ * up a message at about the same time, so this makes better use of the CPU cache than one map per
+ * node. Each node remembers and forgets messages as if it had its own `GenerationMap`.
  */
 import { GenerationMap } from '../core/crypto/generationMap'
 import { MAX_SEEN_MESSAGES } from '../node/peers/ingress'
 import type { SeenIds } from '../node/peers/ingress'
 
-/** The book holds so many times what one node does: only one that hears less than half of what is said forgets sooner than by itself. */
+/**
+ * The table's capacity as a multiple of one node's limit. Only a node that receives less than half
+ * of all messages forgets sooner than it would with its own map.
+ */
 const ROOM = 4
 
 export interface Seeable {
   readonly id: string
-  /** For each node the generation in which it has seen the message last; 0: never. Null until somebody asks. */
+  /**
+   * For each node, the generation in which it last saw the message, or 0 if it never has. Null
+   * until the first lookup.
+   */
   marks: number[] | null
 }
 
 export class SeenBook {
-  /** By id: the same bytes may come again as another object. */
+  /** Keyed by message id, because the same bytes may arrive again as a different object. */
   readonly #marks: GenerationMap<string, number[]>
-  /** The young generation of each node. */
+  /** Indexed by node. */
   readonly young: number[]
 
   constructor(
@@ -35,7 +42,7 @@ export class SeenBook {
     return marks
   }
 
-  /** For a node that starts: it has seen nothing. */
+  /** Returns an empty set of seen messages for a node that is starting. */
   open(node: number): SeenIds<Seeable> {
     this.young[node]! += 2
     return new Page(this, node)
@@ -43,7 +50,7 @@ export class SeenBook {
 }
 
 class Page implements SeenIds<Seeable> {
-  /** Messages of its young generation. */
+  /** The number of messages in the node's current generation. */
   #count = 0
 
   constructor(
@@ -70,7 +77,7 @@ class Page implements SeenIds<Seeable> {
   }
 }
 
-/** For a node that shares nothing. */
+/** Creates a set of seen messages for a node that does not use the shared table. */
 export function seenAlone(): SeenIds<Seeable> {
   const ids = new GenerationMap<string, true>(MAX_SEEN_MESSAGES)
   return { get: ({ id }) => ids.get(id), set: ({ id }) => ids.set(id, true) }

@@ -1,6 +1,7 @@
 /**
- * One message, many receivers: its bytes are hashed, decoded and inspected once, and its signatures judged once, however many nodes read them. What depends on
- * the reader stays with the reader's ingress. The pool also joins equal bytes that are published apart.
+ * Shares each gossip message among its receivers, so that it is hashed, decoded, inspected and
+ * verified only once. Checks that depend on the receiver remain in that node's ingress. Identical
+ * bytes that are published separately map to the same message.
  */
 import { GenerationMap } from '../core/crypto/generationMap'
 import { messageId } from '../core/signing'
@@ -11,33 +12,42 @@ import type { MessageOf } from '../core/wire'
 import type { Topic } from '../node/ports'
 import type { Seeable } from './seenBook'
 
-/** Messages remembered besides those under way: some heights of a hundred nodes. */
+/**
+ * Number of messages cached in addition to those in flight. It covers several heights of a room
+ * with 100 nodes.
+ */
 const MAX_POOLED_MESSAGES = 4096
 
 export interface SharedMessage extends Seeable {
   readonly topic: Topic
   readonly bytes: Uint8Array
-  /** `messageId` of the bytes. */
+  /** The `messageId` of the bytes. */
   readonly id: string
-  /** The first 32 bits of the id, for the log. */
+  /** The first 32 bits of the id, for the event log. */
   readonly word: number
   readonly reading: Readable<GossipName>
-  /** What admission came to, once its signatures have been judged: it is the same for every reader. */
+  /**
+   * The admission result, which is the same for every receiver. Null until the signatures have been
+   * verified.
+   */
   admitted: Verified<MessageOf<GossipName>> | Refusal | null
-  /** Where gossip is handed on: when the first copy reaches each node, by its number. */
+  /** If nodes forward gossip: the arrival time of the first copy at each node, by node index. */
   due: Map<number, number> | null
 }
 
 export class MessagePool {
   readonly #messages = new GenerationMap<string, SharedMessage>(MAX_POOLED_MESSAGES)
-  /** Different messages so far (one that was forgotten and comes again counts again). */
+  /**
+   * The number of distinct messages so far. A message that is evicted and then seen again counts
+   * twice.
+   */
   distinct = 0
 
   constructor(readonly networkId: Uint8Array) {}
 
   /**
-   * The message with these bytes under this topic.
-   * @param reading of these very bytes, where there is one already
+   * Returns the shared message for this topic and these bytes, creating it if necessary.
+   * @param reading an existing reading of the same bytes, to avoid decoding them again
    */
   of(topic: Topic, bytes: Uint8Array, reading?: Readable<GossipName>): SharedMessage {
     const id = messageId(bytes)

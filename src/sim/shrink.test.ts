@@ -9,7 +9,7 @@ import type { Failed } from './shrink'
 const scenario: Scenario = { ...STANDARD, seed: 11, nodes: 7, byzantine: 2, liars: ['equivocate'] }
 const run: Run = { scenario, plan: planFaults(scenario) }
 
-/** A bug that needs one crash and one partition that cuts the crashed node off later. */
+/** Models a bug that needs a crash followed by a partition that isolates the crashed node. */
 function twoEvents({ plan }: Run): Failed | null {
   for (const crash of plan) {
     if (crash.kind !== 'crash') continue
@@ -20,7 +20,7 @@ function twoEvents({ plan }: Run): Failed | null {
 }
 
 describe('shrink', () => {
-  it('leaves the events that it takes, the nodes that they name, and the time until it happens', () => {
+  it('keeps only the faults, nodes and time needed to reproduce the failure', () => {
     const small = shrink(run, twoEvents, () => true)
     expect(small.plan.map(({ kind }) => kind).sort()).toEqual(['crash', 'partition'])
     expect(twoEvents(small)).toEqual(small.failed)
@@ -29,7 +29,7 @@ describe('shrink', () => {
     expect(small.runs).toBeLessThan(250)
   })
 
-  it('keeps f < n/3 while liars are needed', () => {
+  it('preserves f < n/3 when the failure needs a Byzantine node', () => {
     const small = shrink(
       run,
       ({ plan }) => (plan.some(fault => fault.kind === 'liar') ? { invariant: 'L1', message: 'stall', at: 1000 } : null),
@@ -40,7 +40,7 @@ describe('shrink', () => {
     expect(small.scenario).toMatchObject({ nodes: 4, byzantine: 1, healAtMs: 0 })
   })
 
-  it('does not slip into another failure, and ends when time is up', () => {
+  it('never switches to a different failure, and stops when time is up', () => {
     const fickle = (candidate: Run): Failed => ({ invariant: candidate.plan.length === run.plan.length ? 'S1' : 'S2', message: '', at: 1e9 })
     expect(shrink(run, fickle, () => true).plan).toHaveLength(run.plan.length)
     expect(shrink(run, twoEvents, () => false)).toMatchObject({ runs: 1, plan: run.plan })

@@ -1,6 +1,7 @@
 /**
- * Makes a failing run smaller while it keeps failing in the same way: without whole kinds of faults, shorter, with fewer nodes, then without single events
- * (delta debugging, Zeller and Hildebrandt 2002). What is left is what it takes.
+ * Shrinks a failing run while it still violates the same invariant. The shrinker shortens the run,
+ * then removes whole kinds of faults, nodes, and finally single faults (delta debugging, Zeller and
+ * Hildebrandt 2002).
  */
 import { FAULT_KINDS } from './faultPlan'
 import type { Fault, FaultPlan } from './faultPlan'
@@ -8,7 +9,7 @@ import type { Run } from './runFile'
 import { CALM } from './scenario'
 import type { Invariant } from './violation'
 
-/** How a run failed, and when, virtual ms since the start. */
+/** Describes how a run failed. `at` is in virtual ms since the start. */
 export interface Failed {
   invariant: Invariant
   message: string
@@ -17,27 +18,33 @@ export interface Failed {
 
 export interface Shrunk extends Run {
   failed: Failed
-  /** Runs that it took. */
+  /** The number of runs that shrinking took. */
   runs: number
 }
 
-/** Virtual time between the last fault and the end that makes a failure of progress a real one, ms: twice the longest patience. */
+/**
+ * Virtual time left after the last fault, so that a liveness failure is genuine. It is twice the
+ * longest stall that L1 allows.
+ */
 const CALM_MS = 180_000
-/** Longer than any moment between the event that breaks something and its discovery, ms. */
+/**
+ * Virtual time left after a violation. It exceeds any delay between the causing event and its
+ * detection.
+ */
 const MARGIN_MS = 1000
 
 /**
- * @param run fails
- * @param attempt runs it; null when it holds
- * @param mayGoOn false: time is up, what has been found so far will do
- * @throws Error when the run does not fail
+ * @param run a failing run
+ * @param attempt executes a run and returns its failure, or null if it passes
+ * @param hasTimeLeft returns false to stop with the smallest run found so far
+ * @throws Error if `run` does not fail
  */
 export function shrink(run: Run, attempt: (run: Run) => Failed | null, mayGoOn: () => boolean): Shrunk {
   let runs = 1
   const first = attempt(run)
   if (first === null) throw new Error('The run does not fail, so there is nothing to make smaller.')
   let best: Shrunk = { ...run, failed: first, runs }
-  /** Takes the smaller run if it fails by the same invariant. */
+  /** Adopts the smaller run if it violates the same invariant. */
   const keep = (smaller: Run): boolean => {
     if (!mayGoOn()) return false
     runs++
@@ -47,7 +54,7 @@ export function shrink(run: Run, attempt: (run: Run) => Failed | null, mayGoOn: 
     return true
   }
 
-  // Shorter first: every later attempt gets cheaper.
+  // Shorten the run first, which makes every later attempt cheaper.
   while (best.scenario.healAtMs > MARGIN_MS && keep(halved(best))) continue
   keep({ ...best, scenario: { ...best.scenario, taste: false } })
   keep({ ...best, scenario: { ...best.scenario, transfersPerMinute: 0 } })
@@ -75,7 +82,7 @@ export function shrink(run: Run, attempt: (run: Run) => Failed | null, mayGoOn: 
       if (!keep(withPlan(best, plan))) from += size
     }
   }
-  // Fewer liars are left now, and fewer events that name a node.
+  // More nodes may be removable now that fewer are Byzantine or involved in a fault.
   dropNodes()
   keep(shorter(best, best.failed))
   return { ...best, runs }
@@ -85,7 +92,7 @@ function withPlan(run: Run, plan: FaultPlan): Run {
   return { scenario: { ...run.scenario, byzantine: plan.filter(fault => fault.kind === 'liar').length }, plan }
 }
 
-/** Only the first half of the faulty phase. */
+/** Keeps only the first half of the fault phase. */
 function halved({ scenario, plan }: Run): Run {
   const healAtMs = Math.floor(scenario.healAtMs / 2)
   const kept = plan.flatMap((fault): Fault[] => {
@@ -96,7 +103,10 @@ function halved({ scenario, plan }: Run): Run {
   return { scenario: { ...scenario, healAtMs, virtualMs: Math.min(scenario.virtualMs, healAtMs + CALM_MS) }, plan: kept }
 }
 
-/** Safety has been broken by then; progress needs a calm stretch after the last fault. */
+/**
+ * Ends the run just after a safety violation. For a liveness violation, leaves a fault-free period
+ * after the last fault.
+ */
 function shorter({ scenario, plan }: Run, failed: Failed): Run {
   if (!failed.invariant.startsWith('L')) {
     const virtualMs = Math.min(scenario.virtualMs, Math.ceil(failed.at) + MARGIN_MS)
@@ -106,11 +116,14 @@ function shorter({ scenario, plan }: Run, failed: Failed): Run {
   return { scenario: { ...scenario, healAtMs, virtualMs: Math.min(scenario.virtualMs, healAtMs + CALM_MS) }, plan }
 }
 
-/** The run without one of its honest nodes, or null where that would leave too few of them to promise anything. */
+/**
+ * Removes an honest node from the run. Returns null if the node is needed, for example to keep f <
+ * n/3.
+ */
 function withoutNode({ scenario, plan }: Run, gone: number): Run | null {
   const nodes = scenario.nodes - 1
   const liars = plan.filter(fault => fault.kind === 'liar')
-  // Node 0 is the one who stays.
+  // Node 0 must stay online during a break.
   if (gone === 0 && plan.some(({ kind }) => kind === 'break')) return null
   if (nodes < 1 || liars.some(fault => fault.node === gone)) return null
   const wasSound = 3 * liars.length < scenario.nodes
@@ -118,7 +131,10 @@ function withoutNode({ scenario, plan }: Run, gone: number): Run | null {
   return { scenario: { ...scenario, nodes }, plan: plan.flatMap(fault => renumbered(fault, gone)) }
 }
 
-/** The event when a node is gone; none when it was about that node. */
+/**
+ * Adjusts a fault's node indices after a node is removed. Returns no fault if it targeted that
+ * node.
+ */
 function renumbered(fault: Fault, gone: number): Fault[] {
   const place = (node: number): number => (node > gone ? node - 1 : node)
   if ('node' in fault) return fault.node === gone ? [] : [{ ...fault, node: place(fault.node) }]
@@ -132,7 +148,10 @@ function renumbered(fault: Fault, gone: number): Fault[] {
   return [{ ...fault, from: fault.from === null ? null : place(fault.from), to: fault.to === null ? null : place(fault.to) }]
 }
 
-/** The scenario's figures from which no fault can be planned any more: what a file holds besides its plan. */
+/**
+ * Sets the scenario's fault rates to zero, so that a saved run has no faults other than those in
+ * its plan.
+ */
 export function plannedOut(run: Run): Run {
   const { byzantine: _byzantine, healAtMs: _healAtMs, taste: _taste, clockOffsetMs: _offset, clockDriftMilli: _drift, ...rates } = CALM
   return { ...run, scenario: { ...run.scenario, ...rates } }

@@ -13,7 +13,7 @@ const JUDGES = [
   ['fails', () => Promise.reject(new Error('no thread to ask'))]
 ]
 
-it.each(JUDGES)('beside a thread that %s a run has the same history, and no fewer signatures are verified', async (_how, judge) => {
+it.each(JUDGES)('with a verifier thread that %s, a run has the same history and verifies at least as many signatures', async (_how, judge) => {
   const end = vi.fn()
   const alone = await runScenario(RUN, platform, systemClock)
   const beside = await runScenario(RUN, { ...platform, openJudge: () => ({ judge, end }) }, systemClock)
@@ -22,7 +22,7 @@ it.each(JUDGES)('beside a thread that %s a run has the same history, and no fewe
   expect(end).toHaveBeenCalledOnce()
 })
 
-it.each(JUDGES)('beside a thread that %s one wrong signature leaves a run without a result, be it the first or the last', async (_how, judge) => {
+it.each(JUDGES)('with a verifier thread that %s, a run fails if its first or last signature is invalid', async (_how, judge) => {
   let made = 0
   const run = wrong => {
     made = 0

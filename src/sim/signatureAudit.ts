@@ -1,13 +1,17 @@
 /**
- * Verifies what the nodes of a run sign beside the run, on another thread. The run takes these signatures to hold and does not wait; it has no result before all of them have. What a
- * liar forges is no signer's work, and is judged on the spot.
+ * Verifies the signatures that simulated nodes create on another thread, in parallel with the run.
+ * The run assumes that they are valid and does not wait, but it has no result until all of them are
+ * verified. Forged signatures do not come from a signer, so the run verifies them itself.
  */
 import { verifyZip215 } from '../core/crypto/ed25519'
 import type { SignatureCheck } from '../core/crypto/ed25519'
 import type { BatchJudge } from '../core/crypto/verifier'
 import { Violation } from './violation'
 
-/** Signatures that go to the other thread together: some milliseconds of its work, which is all that the end of a run waits for. */
+/**
+ * Number of signatures sent to the other thread together. A batch takes a few milliseconds, which
+ * is all that the end of a run has to wait.
+ */
 const BATCH = 128
 
 export class SignatureAudit {
@@ -16,7 +20,10 @@ export class SignatureAudit {
   #batch: SignatureCheck[] = []
   readonly #underWay = new Set<Promise<void>>()
 
-  /** @param elsewhere where it fails or has too much to do, signatures are verified here */
+  /**
+   * @param verifier runs on another thread. If it fails or is overloaded, this thread verifies the
+   *   batch.
+   */
   constructor(readonly elsewhere: BatchJudge) {}
 
   readonly add = (check: SignatureCheck): void => {
@@ -37,7 +44,7 @@ export class SignatureAudit {
     this.#underWay.add(judged)
   }
 
-  /** Waits for all verdicts. Rejects with a Violation unless every one is yes. */
+  /** Waits for all verifications. Rejects with a Violation if any signature is invalid. */
   async close(): Promise<void> {
     if (this.#batch.length > 0) this.#send()
     await Promise.all(this.#underWay)

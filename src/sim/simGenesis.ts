@@ -1,4 +1,4 @@
-/** The network that a scenario simulates. */
+/** Builds the genesis of the network that a scenario simulates. */
 import { nameAt } from '../agent/names'
 import { MEMBERSHIP_STAKE } from '../core/consensus/validatorSet'
 import type { Signer } from '../core/crypto/ed25519'
@@ -12,25 +12,31 @@ import { foundersPlot } from '../node/turns/foundersPlot'
 import type { Random } from './random'
 import type { Scenario } from './scenario'
 
-/** Genesis time: 2026-01-01, so that screens show sane dates. Virtual time starts here, ms since 1970. */
+/**
+ * The genesis time and the start of virtual time, in ms since 1970. It is 2026-01-01, so that
+ * screens show plausible dates.
+ */
 export const SIM_EPOCH_MS = 1_767_225_600_000
 
-/** Of each founder where deposits decide: the least that has a vote, milli-units. */
+/**
+ * Each founder's deposit in a stake-weighted room, in thousandths of a coin. It is the minimum that
+ * earns a vote.
+ */
 const SMALLEST_DEPOSIT = 1_000_000n
 
-/** The family of a scenario with its defaults, at the scenario's pace. */
+/** Returns the default configuration of the scenario's family, with the scenario's timing. */
 function configOf({ family, mode, blockIntervalMs, slotMs }: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
   const module = familyModule(family)
   assert(module !== null, `there is a family ${family}`)
   return { ...module.defaultConfig(mode), blockIntervalMs, slotMs }
 }
 
-/** What a scenario may set otherwise than a new room has it. */
+/** Returns the genesis parameters in which a scenario may differ from a default room. */
 function parametersOf({ rules = RULES_VERSION, epochLength, lookahead, heartbeatTtl, minCommittee, membership }: Scenario): Partial<NetworkOptions> {
   return { schemaVersion: rules, epochLength, lookahead, heartbeatTtl, minCommittee, membership }
 }
 
-/** The space of each founder, and of the liars among them. */
+/** Returns each founder's plot. Byzantine founders may have a different plot size. */
 function plotsOf({ nodes, byzantine, clones, liarLeaves, rules = RULES_VERSION }: Scenario, founders: readonly Signer[]): Plot[] {
   return founders.map(({ publicKey: owner }, i) => {
     const isLiar = i >= nodes - byzantine - clones
@@ -38,7 +44,10 @@ function plotsOf({ nodes, byzantine, clones, liarLeaves, rules = RULES_VERSION }
   })
 }
 
-/** @param signers in the order of the nodes: all are founders, and where people come and go only the first */
+/**
+ * @param signers one per node, in order. All except clones and newcomers are founders. With
+ *   `visitors`, only the first is.
+ */
 export function genesisOf(scenario: Scenario, signers: readonly Signer[], random: Random): Genesis {
   const founders = signers.slice(0, scenario.visitors ? 1 : scenario.nodes - Math.max(scenario.clones, scenario.newcomers))
   const byStake = scenario.membership === MEMBERSHIP_STAKE
@@ -51,9 +60,10 @@ export function genesisOf(scenario: Scenario, signers: readonly Signer[], random
     config: configOf(scenario),
     ...(scenario.visitors ? { ...CARRIES_ON, schemaVersion: scenario.rules ?? RULES_VERSION } : parametersOf(scenario)),
     ...(scenario.rules === STATE_VERSION ? OLD_PARAMETERS : {}),
-    // As a server opens such a room: ten blocks of one's own make a vote.
+    // As in a server's stake-weighted room, the rewards of ten blocks earn a vote.
     ...(byStake ? { blockReward: SMALLEST_DEPOSIT / 10n } : {}),
-    // The first node may change the family and anchor the network anew.
+    // Unless the room leaks, node 0 is the authority, which may change the family and issue
+    // recovery checkpoints.
     ...(scenario.leakAfter > 0 ? { leakAfter: scenario.leakAfter } : { authority: signers[0]!.publicKey }),
     ...(scenario.plots ? { plots: plotsOf(scenario, founders) } : {}),
     ...scenario.genesis?.(signers)

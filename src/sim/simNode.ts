@@ -1,4 +1,6 @@
-/** One simulated node: the real core and ingress, with what the simulation keeps about them. */
+/**
+ * A simulated node: the real core and ingress, plus the state that the simulation tracks for them.
+ */
 import { nameAt } from '../agent/names'
 import type { PauseView } from '../bridge/views'
 import type { ChainRules } from '../core/chain/execute'
@@ -33,34 +35,40 @@ export interface SimNode {
   liar: Liar | null
   clock: SimClock
   online: boolean
-  /** The lid is closed: it is frozen, and linked to nobody. */
+  /** True while the device is suspended. The node is then frozen and has no links. */
   asleep: boolean
-  /** Counts restarts: what was planned for an earlier life is void. */
+  /**
+   * The node's incarnation number, which each crash increments. Events scheduled for an earlier
+   * incarnation are dropped.
+   */
   life: number
-  /** Virtual time up to which the tab is frozen. */
+  /** The virtual time until which the tab is frozen. */
   frozenUntil: number
-  /** When the node wants to be woken: by its own clock, and the virtual time for which that is planned. */
+  /** The node's next wake-up, by its local clock (`wakeLocal`) and in virtual time (`wakeAt`). */
   wakeLocal: number
   wakeAt: number
-  /** Requests under way, by their number. */
+  /** Requests in flight, by request id. */
   requests: Map<number, RequestName>
 }
 
-/** What all nodes of a run have in common. */
+/** The configuration and state that all nodes of a run share. */
 export interface NodeFrame {
   scenario: Scenario
-  /** With the memo of executions. */
+  /** The chain rules, including the shared cache of block executions. */
   rules: ChainRules
-  /** Draws of the liars. */
+  /** The random stream of the Byzantine nodes. */
   lies: Random
   cabal: Cabal
-  /** Left out: each node keeps its own. */
+  /** If omitted, each node tracks its seen messages separately. */
   seen?: SeenBook
   buckets: BucketTable
   roll: Roll
 }
 
-/** @param lie null for an honest node. @param now virtual time */
+/**
+ * @param behaviour null for an honest node
+ * @param now virtual time
+ */
 export function createNode(frame: NodeFrame, index: number, signer: Signer, clock: SimClock, lie: LiarKind | null, now: number): SimNode {
   const { mutant } = frame.scenario
   const store = new SimStore(encode(Genesis, frame.rules.genesis), { blind: mutant?.blindStore, forgetful: mutant?.forgetVotes, lowMark: mutant?.lowMark })
@@ -74,7 +82,7 @@ export function createNode(frame: NodeFrame, index: number, signer: Signer, cloc
     store,
     liar: lie === null ? null : makeLiar(frame, lie, index, signer, core),
     clock,
-    // Visitors come later.
+    // Visitors start offline.
     online: !frame.scenario.visitors || index === 0,
     asleep: false,
     life: 0,
@@ -87,7 +95,7 @@ export function createNode(frame: NodeFrame, index: number, signer: Signer, cloc
 
 export const personalityAt = (index: number): Personality => PERSONALITIES[index % PERSONALITIES.length]!
 
-/** Starts a node again from what its disk holds. */
+/** Restarts a node from its store. */
 export function reopen(frame: NodeFrame, node: SimNode, now: number): void {
   node.online = true
   node.core = openCore(frame, node.index, node.signer, node.store, node.clock.at(now))
@@ -109,11 +117,13 @@ function openCore(
       genesis: rules.genesis,
       signer,
       name: nameAt(index),
-      // Every second node dislikes some proposers: between 0 and 7 slots, fixed by who judges whom.
+      // Every second node delays its votes by 0 to 7 slots. The delay is fixed for each pair of
+      // voter and proposer.
       taste: tasteOf !== undefined ? header => tasteOf(index, header) : taste && index % 2 === 1 ? header => (header.proposer[0]! + index) % 8 : undefined,
-      // In families that let personalities have a say, these take the place of the above.
+      // In families that use personalities, the personality replaces the taste function above.
       personality: taste && tasteOf === undefined ? personalityAt(index) : undefined,
-      // Both kinds in every run: those that keep all blocks, and those from whom old ones cannot be had. Of visitors none keeps them.
+      // Every run has archive nodes, which keep all blocks, and full nodes, which prune old ones.
+      // Visitors are never archive nodes.
       role: (visitors ? index < servers : index % 2 === 0) ? 'archive' : 'full',
       rounds: mutant?.rounds,
       coordinator: mutant?.coordinator,
@@ -149,7 +159,7 @@ function makeLiar({ scenario, lies, cabal }: NodeFrame, kind: LiarKind, index: n
   return new (liarOf(kind))(kind, core, signer, others, lies, cabal)
 }
 
-/** One line for the report of a failure. */
+/** Describes a node in one line for a failure report. */
 export function describeNode({ index, core, online, liar }: SimNode): string {
   const { round } = core.rounds
   const record = core.rounds.peek(round)
@@ -167,12 +177,15 @@ export function describeNode({ index, core, online, liar }: SimNode): string {
   ].join(', ')
 }
 
-/** The pause that this node reports, without names. @param now virtual time */
+/**
+ * Returns the pause that this node reports, without agent names.
+ * @param now virtual time
+ */
 export function pauseOf(node: SimNode, now: number): PauseView | null {
   return awake(node, now) ? pauseView(node.core, node.clock.at(now), () => '') : null
 }
 
-/** Is anybody there to take an input? */
+/** Whether the node can handle an input now. */
 export function awake(node: SimNode, now: number): boolean {
   return node.online && node.frozenUntil <= now
 }

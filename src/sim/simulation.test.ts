@@ -1,4 +1,7 @@
-/** What a run of the simulator is: its seed, whatever is looked at, shared or judged by promise. */
+/**
+ * Tests that a simulated run depends only on its seed, and not on logging or on sharing work
+ * between nodes.
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../core/bytes'
 import { LEAVING_RULES } from '../core/state/version'
@@ -13,17 +16,17 @@ import { calm, finals, scenario } from './testing/runs'
 const fast = createNodeFast()
 const platform = { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF }
 
-describe('the simulator', () => {
-  it('a standard plan has every kind of fault, all over when the network heals', () => {
+describe('Simulation', () => {
+  it('plans every standard kind of fault, all ending by the time the network heals', () => {
     for (let seed = 1; seed <= 20; seed++) {
-      // The operator of a restored authority is no fault.
+      // The operator's restart of a restored authority is not a fault.
       const plan = planFaults(scenario({ seed })).filter(({ ifPaused }) => !ifPaused)
       expect(new Set(plan.map(({ kind }) => kind))).toEqual(new Set<FaultKind>(FAULT_KINDS.filter(kind => kind !== 'break' && kind !== 'anchor')))
       for (const fault of plan) if ('until' in fault) expect(fault.until).toBeLessThanOrEqual(150_000)
     }
   })
 
-  it('the same seed is the same history, another seed another one', () => {
+  it('produces the same history for the same seed and a different one for another seed', () => {
     const run = (seed: number) => new Simulation(scenario({ seed, virtualMs: 60_000, healAtMs: 40_000 }), platform)
     const first = run(42)
     const second = run(42)
@@ -34,7 +37,7 @@ describe('the simulator', () => {
     expect(other.result().logHash).not.toBe(first.result().logHash)
   })
 
-  it('exporting the log changes nothing, and its lines tell of inputs, events and faults in the order of time', () => {
+  it('logs inputs, events and faults in time order without changing the run', () => {
     const lines: LogLine[] = []
     const quiet = new Simulation(scenario({ seed: 4, rules: LEAVING_RULES }), platform)
     const told = new Simulation(scenario({ seed: 4, rules: LEAVING_RULES }), platform, { log: line => lines.push(line) })
@@ -50,7 +53,7 @@ describe('the simulator', () => {
     expect(told.checkers.hashAt(final.h as number)?.startsWith(final.hash as string)).toBe(true)
   })
 
-  it('each different signature is verified once, and sharing messages between their readers changes nothing but that', () => {
+  it('verifies each distinct signature once, and has the same history with and without shared messages', () => {
     const asked: string[] = []
     const counting = {
       verify: (check: Parameters<typeof fast.verify>[0]) => {
@@ -65,11 +68,11 @@ describe('the simulator', () => {
     expect(shared.work.deliveries).toBeGreaterThan(3 * shared.work.distinctMessages)
     const apart = new Simulation(scenario({ seed: 8, nodes: 7, byzantine: 2 }), { ...platform, shareMessages: false })
     apart.runUntil(SIM_EPOCH_MS + 40_000)
-    // Values that are handed over, or bytes that each reader reads by itself.
+    // The result is the same whether nodes share decoded messages or decode their own copies.
     expect(apart.result()).toEqual(shared.result())
   })
 
-  it('fifty nodes share one cache of verdicts: each different signature is verified once for all of them', () => {
+  it('shares one verification cache among fifty nodes', () => {
     const simulation = new Simulation(calm({ seed: 1, nodes: 50, byzantine: 0, transfersPerMinute: 0, socialPerMinute: 0 }), platform)
     simulation.runUntil(SIM_EPOCH_MS + 12_000)
     expect(Math.min(...finals(simulation))).toBeGreaterThanOrEqual(4)
@@ -79,7 +82,7 @@ describe('the simulator', () => {
     simulation.judge()
   })
 
-  it('a frozen tab does nothing until it thaws, whatever disk, network and others have for it', () => {
+  it('delivers nothing to a frozen tab until it thaws', () => {
     const lines: LogLine[] = []
     const simulation = new Simulation(calm({ seed: 2 }), platform, { log: line => lines.push(line) }, [
       { kind: 'freeze', node: 1, at: 20_000, until: 30_000 },

@@ -1,8 +1,10 @@
 /**
- * Many real nodes in one process, under virtual time. Everything that could differ between two runs (time, order, loss, keys, faults) comes from the
- * scenario's seed; the nodes are the very class that runs in a tab.
+ * Runs many real nodes in one process under virtual time. Everything that could differ between two
+ * runs (timing, order, loss, keys, faults) derives from the scenario's seed. The nodes use the same
+ * class that runs in a browser tab.
  *
- * The data's way: a node's effects become planned events (deliver, store, tick); an event becomes an input; the checkers look on.
+ * A node's effects become scheduled events, such as deliveries, writes and ticks. Each event
+ * becomes an input to a node, and the checkers observe every step.
  */
 import { equalBytes, toHex } from '../core/bytes'
 import type { ChainRules } from '../core/chain/execute'
@@ -56,15 +58,18 @@ import { Violation } from './violation'
 export { SIM_EPOCH_MS } from './simGenesis'
 export type { SimNode } from './simNode'
 
-/** Submissions of `socialLoad.ts` carry this id; transfers and heartbeats carry 0, tests others. */
+/**
+ * The submission id of social transactions (socialLoad.ts). Transfers and heartbeats use 0, and
+ * tests use other ids.
+ */
 const SOCIAL_SUBMIT = 2
-/** Events within one virtual millisecond; more means that something answers itself for ever. */
+/** Limit on events within one virtual millisecond. Exceeding it indicates a livelock. */
 const MAX_EVENTS_AT_ONCE = 100_000
-/** How often the room is looked at where a scenario limits its pauses, virtual ms: a thirtieth of the shortest limit. */
+/** Virtual time between checks of L7 and L8. It is a thirtieth of the shortest pause limit. */
 const LOOK_EVERY_MS = 1000
-/** Time until a node knows that another has come or gone. */
+/** Time until a node learns that a peer has connected or disconnected. */
 const LINK_DELAY_MS = 20
-/** Numbers of the inputs in the log's hash. */
+/** The code of each input type in the event log's hash. */
 const inputCodes: Record<Input['type'], number> = {
   tick: 1,
   gossip: 2,
@@ -93,12 +98,15 @@ type SimEvent =
   | { kind: 'begin' | 'end'; fault: number }
   | { kind: 'transfer' | 'social' | 'look' }
 
-/** What an onlooker may see; the first screen draws it. */
+/** Callbacks for observing a run. The app's first screen uses them to draw it. */
 export interface SimObserver extends SentObserver {
   event?(node: number, event: CoreEvent, now: number): void
-  /** Takes broken invariants of safety instead of having them end the run: for the lab, where a rule is broken on purpose. */
+  /**
+   * Receives safety violations, which then do not end the run. The lab uses this when it breaks a
+   * rule on purpose.
+   */
   violation?(violation: Violation): void
-  /** Lines of the event log (eventLog.ts). */
+  /** Receives each line of the event log (eventLog.ts). */
   log?(line: LogLine): void
 }
 
@@ -106,20 +114,26 @@ export interface SimPlatform {
   fastVerify: SyncFastVerifier | null
   fastSign?: FastSign
   cache?: VerificationCache
-  /** The random function of the network; a cheaper model of it serves long runs (modelVrf.ts). */
+  /** The network's VRF. Long runs use a cheaper stand-in (modelVrf.ts). */
   vrf?: VrfScheme
-  /** Begins a thread that verifies signatures beside a whole run (signatureAudit.ts); null: there is no second processor. */
+  /**
+   * Starts a thread that verifies signatures in parallel with the run (signatureAudit.ts). Returns
+   * null if there is no second processor.
+   */
   openJudge?: () => ComputeThread | null
   /**
-   * Signatures that are made here are taken to hold without being verified: nobody in a simulation doubts that the platform's signer signs. The history stays the same to the bit.
-   * For long runs; those of liars who forge are verified all the same.
+   * Treats signatures from the simulation's own signers as valid without verifying them. This
+   * speeds up long runs and does not change their history. Forged signatures are still verified.
    */
   trustOwn?: boolean
-  /** Is told of each different signature that is trusted so. */
+  /** Called once for each distinct signature that `trustOwn` accepts. */
   onTrusted?: (check: SignatureCheck) => void
-  /** Whoever touches single messages: for a lab. */
+  /** Lets the lab drop, delay or alter individual messages. */
   hands?: Hands
-  /** False: each receiver decodes its own copy. For a test that sharing changes nothing but the time it takes. */
+  /**
+   * If false, each receiver decodes its own copy. A test uses this to show that sharing affects
+   * only speed.
+   */
   shareMessages?: boolean
 }
 
@@ -133,17 +147,20 @@ export interface SimResult {
   virtualMs: number
 }
 
-/** Counters of work, since the start. */
+/** Counts the work done since the start of the run. */
 export interface SimWork {
-  /** Gossip messages that reached a node, each copy. */
+  /** The number of gossip messages delivered, counting every copy. */
   deliveries: number
-  /** Different gossip messages among them. */
+  /** The number of distinct gossip messages. */
   distinctMessages: number
-  /** Signatures that were really verified. */
+  /** The number of signatures actually verified, excluding cache hits. */
   signaturesVerified: number
 }
 
-/** Once safety is broken, or a disk holds less than it should, an assertion of the node itself may be the first to see it. */
+/**
+ * Wraps an error from a node in a Violation. The node's own assertions may be the first to detect a
+ * safety violation or missing stored data.
+ */
 const thrownBy = (node: SimNode, doing: string, error: unknown): Violation =>
   new Violation('throw', `node ${node.index}, ${doing}: ${error instanceof Error ? error.message : String(error)}`, { cause: error })
 
@@ -155,12 +172,14 @@ export class Simulation {
   readonly inclusion = new InclusionWatch(({ sender }) => this.nodes.findIndex(({ signer }) => equalBytes(signer.publicKey, sender)))
   readonly network: SimNetwork
   readonly room: RoomWatch
-  /** Virtual time, ms since 1970. */
+  /** The virtual time, in ms since 1970. */
   now = SIM_EPOCH_MS
   events = 0
   /** How many checkpoints the authority has applied. */
   checkpoints = 0
-  /** The liars have held a third of a validator set, which ended the run (`stopsAtBound`). */
+  /**
+   * True if the run ended because Byzantine nodes held a third of a validator set (`stopsAtBound`).
+   */
   isOutOfBound = false
   readonly #checkpointWatch = new CheckpointWatch()
   /** One side of each partition whose links are closed. */
@@ -176,17 +195,20 @@ export class Simulation {
   readonly #load: Random
   readonly #society: Random
   readonly #silence: SilenceWatch
-  /** When the first node made how many heights final: the newest that is a slot old, and those since. */
+  /**
+   * When each final height was first reached by any node. Holds the newest entry that is at least
+   * one slot old, and all later ones.
+   */
   readonly #rises = [{ at: SIM_EPOCH_MS, height: 0 }]
-  /** When each life of a node has its mark open. */
+  /** When the watermark becomes available, keyed by node and incarnation. */
   readonly #marks = new Map<string, number>()
   #finalAtHeal = 0
   #atThisTime = 0
   #meddled = false
-  /** Nothing has gone wrong and nothing is planned to: L4 is judged. */
+  /** True while no fault has occurred or is planned. L4 is checked only then. */
   #calm: boolean
 
-  /** @param plan what goes wrong; that of the scenario's seed unless told */
+  /** @param plan the faults to inject. Defaults to the plan derived from the scenario's seed. */
   constructor(
     readonly scenario: Scenario,
     readonly platform: SimPlatform,
@@ -210,12 +232,12 @@ export class Simulation {
     for (let twin = nodes - scenario.clones; twin < nodes; twin++) signers[twin] = signers[twin - scenario.clones]!
     this.genesis = genesisOf(scenario, signers, keys)
     this.rules = { genesis: this.genesis, networkId: networkIdOf(this.genesis), familyOf: scenario.familyOf?.(this.genesis) ?? familiesOf(this.genesis), vrf }
-    // The checkers compute everything a second time, by themselves.
+    // The checkers recompute everything independently of the nodes.
     const checked = mutant?.everywhere === true ? { ...this.rules, ...mutant.rules?.(this.rules) } : this.rules
     this.checkers = new Checkers(
       checked,
       (height, transactions) => this.inclusion.finalBlock(height, this.checkers.timestampAt(height), transactions),
-      // The announcement, a request for the body and its answer.
+      // `reachMs` covers three messages: the announcement, a request for the body, and the reply.
       {
         now: () => this.now,
         calm: () => exact && !this.#meddled && scenario.familyOf === undefined,
@@ -228,7 +250,8 @@ export class Simulation {
     this.#frame = {
       scenario,
       rules: { ...this.rules, executions: new ExecutionMemo(scenario.familyOf === undefined && mutant === null, scenario.nodes), transactions: sharedChecks() },
-      // Of hundreds of visitors few are here at once.
+      // A shared table does not pay off with visitors, because only a few of hundreds are online at
+      // a time.
       seen: platform.shareMessages === false || scenario.visitors ? undefined : new SeenBook(nodes),
       buckets: new BucketTable(nodes),
       roll: new Roll(),
@@ -259,7 +282,7 @@ export class Simulation {
     if (scenario.socialPerMinute > 0) this.#queue.push(this.now + 1000, { kind: 'social' })
   }
 
-  /** A signer whose signatures need no verification, where the platform wants it so. */
+  /** With `trustOwn`, wraps a signer so that its signatures are cached as valid. */
   #known(signer: Signer): Signer {
     if (this.platform.trustOwn !== true) return signer
     const { publicKey } = signer
@@ -275,12 +298,12 @@ export class Simulation {
     }
   }
 
-  /** Refused messages by code, all nodes together. */
+  /** The number of rejected messages by rejection code, summed over all nodes. */
   get refusals(): ReadonlyMap<string, number> {
     return this.#courier.refusals
   }
 
-  /** Messages sent, each receiver counted. */
+  /** The number of messages sent, counted once per receiver. */
   get messages(): number {
     return this.#courier.messages
   }
@@ -297,16 +320,23 @@ export class Simulation {
     return node.liar === null
   }
 
-  // --------------------------------------------------------------------------------------------------------------- running
+  // --------------------------------------------------------------------------------------- running
 
-  /** Runs to the scenario's end. @throws Violation */
+  /**
+   * Runs to the end of the scenario.
+   * @throws Violation
+   */
   run(): SimResult {
     this.runUntil(SIM_EPOCH_MS + this.scenario.virtualMs)
     if (!this.isOutOfBound) this.judge()
     return this.result()
   }
 
-  /** What can only be said at the end: progress since the last fault, and what the disks hold. @throws Violation */
+  /**
+   * Runs the checks that are possible only at the end: liveness since the last fault, and the
+   * contents of each honest node's store.
+   * @throws Violation
+   */
   judge(): void {
     const { scenario, nodes } = this
     const honest = nodes.filter(node => this.isHonest(node))
@@ -326,7 +356,7 @@ export class Simulation {
     for (const node of honest) this.checkers.checkStored(node.index, node.store.peek())
   }
 
-  /** How many heights were final somewhere a slot ago. */
+  /** Returns the highest height that was final at any node one slot ago. */
   #settled(): number {
     const rises = this.#rises
     while (rises.length > 1 && rises[1]!.at <= this.now - this.scenario.slotMs) rises.shift()
@@ -346,13 +376,16 @@ export class Simulation {
     }
   }
 
-  /** One line per node, for the report of a failure. */
+  /** Describes each node in one line for a failure report. */
   describe(): string[] {
     const told = this.nodes.filter(({ online }) => online || !this.scenario.visitors)
     return told.map(node => describeNode(node)).concat(`refused ${[...this.refusals].map(([code, n]) => `${code}:${n}`).join(' ')}`)
   }
 
-  /** @param time virtual, ms since 1970. @throws Violation */
+  /**
+   * @param time virtual time, in ms since 1970
+   * @throws Violation
+   */
   runUntil(time: number): void {
     for (let at = this.#queue.nextAt; at <= time && !this.isOutOfBound; at = this.#queue.nextAt) {
       const event = this.#queue.pop()!
@@ -417,7 +450,10 @@ export class Simulation {
     this.#queue.push(this.now + LOOK_EVERY_MS, { kind: 'look' })
   }
 
-  /** @param word what of the input goes into the log's hash besides its kind */
+  /**
+   * Passes an input to a node and performs its effects.
+   * @param word a number that represents the input in the event log's hash, in addition to its type
+   */
   #input(node: SimNode, input: Input, word: number): Effect[] {
     const since = this.now - SIM_EPOCH_MS
     this.#log.add(since, node.index, inputCodes[input.type], word)
@@ -439,7 +475,7 @@ export class Simulation {
     this.#check(() => this.checkers.ranked(index, core))
   }
 
-  /** What it says and wants by itself. */
+  /** Sends the messages and submits the intent that a Byzantine node originates itself. */
   #lie(node: SimNode, liar: Liar): void {
     this.#courier.sayAll(node, liar.react())
     const intent = liar.wish()
@@ -471,7 +507,10 @@ export class Simulation {
     this.#input(node, { type: 'tick' }, 0)
   }
 
-  /** May this node have what the platform tells it? An earlier life's is void, and a frozen tab gets it when it thaws. */
+  /**
+   * Whether the node can receive this event now. An event for an earlier incarnation is dropped,
+   * and an event for a frozen tab is rescheduled for when it thaws.
+   */
   #takes(node: SimNode, event: Extract<SimEvent, { kind: 'stored' | 'opened' | 'links' | 'disk' }>): boolean {
     if (node.life !== event.life || !node.online) return false
     const isAwake = awake(node, this.now)
@@ -487,7 +526,7 @@ export class Simulation {
     this.#input(node, { type: 'links', peers }, peers.length)
   }
 
-  // --------------------------------------------------------------------------------------------------------------- effects
+  // --------------------------------------------------------------------------------------- effects
 
   #perform(node: SimNode, effect: Effect): void {
     switch (effect.type) {
@@ -517,16 +556,22 @@ export class Simulation {
         if (effect.verdict !== 'accept') this.#courier.countRefusal(effect.code)
         return
       case 'submitted':
-        // L2 promises nothing about what others can make void in the meantime: a vote on a poll that has ended, a second answer to one offer.
+        // L2 does not cover transactions that other agents can invalidate in the meantime, such as
+        // a vote on a poll that has ended or a second answer to an offer.
         if (effect.id !== SOCIAL_SUBMIT && effect.result.ok) this.#submitted(node, effect.result.value.id)
         return
       default:
-        // 'reply' and 'serveRange' are taken from the effects by the request that caused them; 'penalise' concerns no one here.
+        // The request that caused a 'reply' or 'serveRange' effect handles it. 'penalise' is not
+        // simulated.
         return
     }
   }
 
-  /** L2 is about what is valid: who has come back with an old database signs with nonces that are used, until it has caught up. */
+  /**
+   * Tracks a submitted transaction for L2, which covers only valid transactions. A node that
+   * restarts from an old database reuses nonces until it has caught up, so those transactions are
+   * skipped.
+   */
   #submitted(node: SimNode, id: string): void {
     if (this.#meddled || !this.isHonest(node) || this.now < SIM_EPOCH_MS + this.scenario.healAtMs) return
     const { core, signer, index } = node
@@ -535,7 +580,10 @@ export class Simulation {
     this.inclusion.submitted(id, index, nonce, Math.max(...this.nodes.map(each => each.core.head().height)), this.now)
   }
 
-  /** The anchor takes effect at its author before it is told to anybody, and before the final block is written. */
+  /**
+   * Registers a recovery checkpoint with the checkers. It takes effect at the authority before it
+   * is published and before the final block is written.
+   */
   #noteAnchor(node: SimNode, { height, hash }: Extract<CoreEvent, { kind: 'anchored' }>): void {
     const set = node.core.rounds.setAt(height + 1)
     if (set === null || !equalBytes(node.signer.publicKey, this.genesis.authority)) return
@@ -550,7 +598,10 @@ export class Simulation {
     if (message.kind === 'transaction' && core.tree.final.state!.knowsLeaving) this.#check(() => this.#checkpointWatch.published(message.value, this.now))
   }
 
-  /** The Byzantine bound applies to each validator set, and sets shrink when honest nodes are absent. */
+  /**
+   * The Byzantine bound applies to each validator set, and sets shrink when honest nodes are
+   * absent.
+   */
   #checkBound(): void {
     if (!this.scenario.stopsAtBound) return
     const liars = new Set(this.nodes.filter(node => !this.isHonest(node)).map(({ signer }) => toHex(signer.publicKey)))
@@ -575,7 +626,10 @@ export class Simulation {
     this.#queue.push(when, { kind: 'tick', node: node.index, life: node.life })
   }
 
-  /** A promise is judged when the disk comes to it: what has become final meanwhile is closed for it. */
+  /**
+   * Stores a signing record once the watermark is open. The record is validated only then, so it is
+   * rejected if its height was finalised in the meantime.
+   */
   #storeOnceOpen(node: SimNode, effect: Extract<Effect, { type: 'store' }>): void {
     const { openMarkMs = 0 } = this.scenario
     const life = `${node.index}/${node.life}`
@@ -639,11 +693,11 @@ export class Simulation {
     if (this.isHonest(node)) this.#silence.final(node.index, this.now - SIM_EPOCH_MS)
     if (this.checkers.height > this.#rises.at(-1)!.height) this.#rises.push({ at: this.now, height: this.checkers.height })
     this.#settled()
-    // A tentative block may be older than its finality: what counts is when it became final.
+    // Use the time of finalisation, because a block may have been tentative for a while.
     if (this.now < SIM_EPOCH_MS + this.scenario.healAtMs) this.#finalAtHeal = this.checkers.height
   }
 
-  // ---------------------------------------------------------------------------------------------------------------- faults
+  // ---------------------------------------------------------------------------------------- faults
 
   #courierHost(): CourierHost {
     const { nodes, scenario, observer, platform } = this
@@ -680,13 +734,13 @@ export class Simulation {
       },
       freeze: (index, until) => this.#freeze(this.nodes[index]!, until),
       drift: (index, rateMilli) => this.#drift(this.nodes[index]!, rateMilli),
-      // A second one at the same moment is refused, as it is to people.
+      // A second request at the same moment is rejected, as it would be for a user.
       anchor: ifPaused => {
         const server = this.nodes[0]!
         if (ifPaused ? pauseOf(server, this.now) !== null : server.core.stalled) this.give(0, { type: 'submit', intent: { kind: 'reanchor' } })
       },
       corrupt: index => void (this.nodes[index]!.liar!.lies = true),
-      // Who has not registered yet is refused, and closes the page all the same.
+      // An unregistered node's goodbye is rejected, but its page still closes.
       leave: index => {
         if (awake(this.nodes[index]!, this.now)) this.give(index, { type: 'submit', intent: { kind: 'leave' } })
       },
@@ -728,7 +782,10 @@ export class Simulation {
     this.#queue.push(node.frozenUntil, { kind: 'thaw', node: node.index })
   }
 
-  /** An hour has hundreds of visitors: what the memory and the disk of those who are gone hold is let go of. */
+  /**
+   * Frees the memory and store of a departed visitor, because an hour's run has hundreds of
+   * visitors.
+   */
   #forget({ index, signer, clock, life }: SimNode): void {
     this.nodes[index] = { ...createNode(this.#frame, index, signer, clock, null, this.now), life }
   }
@@ -739,7 +796,7 @@ export class Simulation {
     this.#announceLinks()
   }
 
-  /** Its old links are dead, as it finds out first. */
+  /** Resumes a suspended node, which first learns that all of its links have closed. */
   #wake(node: SimNode): void {
     node.asleep = false
     if (awake(node, this.now)) this.#input(node, { type: 'links', peers: [] }, 0)
@@ -752,14 +809,20 @@ export class Simulation {
     this.#planWake(node)
   }
 
-  /** Somebody outside the plan makes trouble: nobody can say any more when the network has healed. */
+  /**
+   * Records a fault from outside the plan. The time at which the network heals is then unknown, so
+   * L2 and L4 are no longer checked.
+   */
   #meddle(): void {
     this.#calm = false
     this.#meddled = true
     this.inclusion.forget()
   }
 
-  /** Cuts these nodes off from all others. @returns a handle for `heal` */
+  /**
+   * Partitions these nodes from all others.
+   * @returns a handle for `heal`
+   */
   split(left: readonly number[], oneWay = false): number {
     this.#meddle()
     return this.network.split(left, oneWay)
@@ -770,19 +833,22 @@ export class Simulation {
     else this.network.heal(cut)
   }
 
-  /** From now on everything to and from this node takes so much longer, ms. */
+  /** Sets the extra latency of all later messages to and from this node. */
   slow(node: number, extraMs: number): void {
     this.#meddle()
     this.network.slow(node, extraMs)
   }
 
-  /** Chance of loss for every message from now on, in 1000. */
+  /** Sets the probability that a message is lost. */
   setLoss(milli: number): void {
     this.#meddle()
     this.#faults.setLoss(milli)
   }
 
-  /** Power off. What the disk had not confirmed may be gone; the node returns by itself after `downMs`, or by `restart`. */
+  /**
+   * Cuts a node's power. Writes that the disk has not acknowledged may be lost. The node restarts
+   * after `downMs` or, if that is null, when `restart` is called.
+   */
   crash(index: number, downMs: number | null, writes: Writes = 'torn'): void {
     this.#meddle()
     const node = this.nodes[index]!
@@ -790,7 +856,7 @@ export class Simulation {
     if (downMs !== null) this.#queue.push(this.now + downMs, { kind: 'restart', node: index, life: node.life })
   }
 
-  /** Power on; nothing happens to a node that runs. */
+  /** Starts an offline node. Does nothing if the node is online. */
   restart(index: number): void {
     const node = this.nodes[index]!
     if (node.online) return
@@ -802,7 +868,8 @@ export class Simulation {
     if (node.liar === null) {
       const rows = node.store.peek()?.votes ?? []
       this.checkers.restarted(index, node.core.tree.final.height, rows)
-      // What the disk kept without having said so in time is a promise, too: the node signs it again.
+      // A record that was stored but not acknowledged before the crash also counts, because the
+      // node signs it after the restart.
       for (const row of rows) if (row.kind !== 'rest') this.#check(() => this.checkers.promised(index, row))
     }
     this.#input(node, { type: 'tick' }, 0)
@@ -813,7 +880,10 @@ export class Simulation {
     for (const node of this.nodes) if (node.online) this.#queue.push(this.now + LINK_DELAY_MS, { kind: 'links', node: node.index, life: node.life })
   }
 
-  /** An agent at this node wants something, or is told how to make blocks. What is refused costs nothing. */
+  /**
+   * Passes an agent's intent or producer configuration to a node. A rejected intent is returned as
+   * a failure, not thrown.
+   */
   give(index: number, input: { type: 'configure'; config: ProducerConfig } | { type: 'submit'; intent: Intent }): Result<{ id: string }> | null {
     const node = this.nodes[index]!
     const effects = this.#input(node, input.type === 'submit' ? { ...input, id: SOCIAL_SUBMIT } : input, node.index)
@@ -821,7 +891,7 @@ export class Simulation {
     return null
   }
 
-  /** A person at this node wants something. */
+  /** Submits a user's intent at a node. Throws if the node rejects it. */
   submit(index: number, intent: Intent): void {
     const node = this.nodes[index]!
     for (const effect of this.#input(node, { type: 'submit', id: 1, intent }, intent.kind.length)) {

@@ -1,6 +1,8 @@
 /**
- * What agents do to each other in a simulated room, beside transfers: memes, reactions, alliances and their end, praise, disputes, judgements, polls. Chosen from what the
- * agent's own node knows, as a person at its page would, so that most of it is valid where it is said; by the time that a block takes it some of it is not, as in life.
+ * Generates random social transactions for a simulated room: memes, reactions, alliances, praise,
+ * disputes, dispute votes and polls. Each is chosen from the state that the agent's own node has,
+ * as a user would choose it. Most are therefore valid when submitted, but some are no longer valid
+ * by the time a block is built.
  */
 import { compareBytes, equalBytes, utf8 } from '../core/bytes'
 import { encode } from '../core/codec'
@@ -41,13 +43,17 @@ import { composed } from '../node/wishes/payloads'
 import type { Random } from './random'
 
 const WORDS = ['cat', 'quorum', 'seven', 'fork', 'tea', 'late', 'again', 'moon', 'vote', 'nobody', 'slot', 'dog'] as const
-/** Blocks for which simulated alliances last: short, so that runs see them end. */
+/** Durations of simulated alliances. Both are short enough for alliances to expire during a run. */
 const SHORT = 6
 const LONG = 40
-/** Alliances, memes and conflicts that an agent looks at before it decides. */
+/** Maximum number of recent memes or alliances that an agent chooses from. */
 const LOOKED_AT = 16
 
-/** @param self public key. @returns null when there was nothing to do of the kind that chance has picked */
+/**
+ * Picks a random social action.
+ * @param self the agent's public key
+ * @returns null if no action of the chosen kind is possible
+ */
 export function socialIntent(random: Random, state: WorldState, self: Uint8Array): Intent | null {
   const others = state
     .agents()
@@ -113,7 +119,7 @@ function offer(random: Random, self: Uint8Array, others: readonly Uint8Array[]):
   return composed(TX_ALLIANCE, AlliancePayload, { purpose: 1 + random.below(4), label: new Uint8Array(32), members, terms })
 }
 
-/** Alliances and offers that name this agent, the newest first. */
+/** Returns the alliances and offers that include this agent, newest first. */
 export function ownAlliances(state: WorldState, self: Uint8Array): AllianceRecord[] {
   const { alliances } = state.view.social
   const found: AllianceRecord[] = []

@@ -1,5 +1,8 @@
 /** @module-tag slow */
-/** A short life of a room of mixed personalities; the long one is `npm run sim -- --society` (docs/FIGURES.md). */
+/**
+ * A short run of a room with mixed personalities. For the long run, use `npm run sim -- --society`
+ * (docs/FIGURES.md).
+ */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { hexOf } from '../core/bytes'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
@@ -12,19 +15,19 @@ const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, trustOw
 const AGENTS = 30
 const HEIGHTS = 16
 
-describe('thirty agents of mixed personalities', () => {
+describe('thirty agents with mixed personalities', () => {
   let report: SocietyReport
   beforeAll(() => {
     report = runSociety({ seed: 7, agents: AGENTS, heights: HEIGHTS }, platform)
   })
 
-  it('have tastes, and the chain goes on: no step waits longer than seven slots allow (R8, F-35)', () => {
+  it('keep the chain making progress despite taste delays of up to seven slots (R8)', () => {
     expect(societyFaults(report, HEIGHTS)).toEqual([])
     expect(report.opinions.reject, 'there is something to dislike').toBeGreaterThan(0)
     expect(report.slots.slice(1).some(count => count > 0)).toBe(true)
   })
 
-  it('live: memes, reactions, alliances on terms, and drama as facts (P062–P064, P066–P068, P072)', () => {
+  it('produce memes, reactions, alliances and drama events', () => {
     expect(report.memes).toBeGreaterThan(0)
     expect(report.reactions).toBeGreaterThan(0)
     expect(report.alliances['active'] ?? 0).toBeGreaterThan(0)
@@ -33,7 +36,7 @@ describe('thirty agents of mixed personalities', () => {
     expect(most, 'they are not all alike any more').toBeGreaterThan(least)
   })
 
-  it('weigh the same in votes, however influential, as in a room without any social life (F-36)', () => {
+  it('have the same vote weights as in a room without social activity, whatever their influence', () => {
     const weightsIn = (society: boolean) => {
       const simulation = new Simulation(societyScenario({ seed: 7, agents: 9, heights: 8, society }), platform)
       simulation.runUntil(SIM_EPOCH_MS + 30_000)
@@ -48,7 +51,7 @@ describe('thirty agents of mixed personalities', () => {
     expect(report.sets).toBeGreaterThanOrEqual(HEIGHTS)
   })
 
-  it('same seed, same story; another seed, another one', () => {
+  it('reach the same state for the same seed and a different state for another seed', () => {
     const story = (seed: number) => {
       const { stateRoot, logHash, drama } = runSociety({ seed, agents: 9, heights: 10 }, platform)
       return { stateRoot, logHash, drama }
@@ -58,13 +61,13 @@ describe('thirty agents of mixed personalities', () => {
   })
 })
 
-describe('what the report calls a fault', () => {
+describe('findSocietyProblems', () => {
   it.each([
     ['too few heights', { heights: 9 }],
     ['a step that is too long', { worstStepMs: 20_001 }],
     ['an invalid block', { refused: 1 }],
     ['unequal votes', { unequalSets: 1 }]
-  ])('%s', (_, change) => {
+  ])('reports %s', (_, change) => {
     const sound = { heights: 10, worstStepMs: 20_000, allowedStepMs: 20_000, refused: 0, unequalSets: 0 } as SocietyReport
     expect(societyFaults(sound, 10)).toEqual([])
     expect(societyFaults({ ...sound, ...change }, 10)).toHaveLength(1)

@@ -1,6 +1,7 @@
 /**
- * What an agent does to the others because of what it is: nine personalities in one room. The same pure functions decide here that suggest and react in a tab;
- * chance only picks what an agent turns to, in proportion to its traits.
+ * Generates social transactions from each agent's personality, for a room that mixes the nine
+ * personalities. The decisions use the same pure functions as the suggestions and reactions in a
+ * tab. Only the kind of activity is random, weighted by the agent's traits.
  */
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE, suggestAllies } from '../agent/allies'
 import type { Candidate } from '../agent/allies'
@@ -18,16 +19,16 @@ import { composed } from '../node/wishes/payloads'
 import type { Random } from './random'
 import { ownAlliances, publish } from './socialLoad'
 
-/** Memes that an agent looks at before it reacts. */
+/** Number of recent memes that an agent considers for a reaction. */
 const MEMES_SEEN = 8
-/** Chance in 1000 that one who loves drama and is tired of an alliance breaks it. */
+/** Probability that an agent with a high drama trait breaks an alliance when it causes drama. */
 const FICKLE_MILLI = 150
-/** What the greedy pay for trust, thousandths. */
+/** Amount that a greedy agent pays to gain trust, in thousandths of a coin. */
 const OFFER = 500n
-/** Kinds of SocialPayload. */
+/** Values of `SocialPayload.kind`. */
 const [SUPPORT, OPPOSE, PAY] = [1, 2, 3]
 
-/** By public key; null: nobody's that one knows. */
+/** Looks up an agent's personality by public key. Returns null for an unknown agent. */
 export type PersonalityOf = (publicKey: Uint8Array) => Personality | null
 
 interface Self {
@@ -39,7 +40,11 @@ interface Self {
   readonly personalityOf: PersonalityOf
 }
 
-/** @param self public key. @returns null when it has nothing to do of the kind that it turned to */
+/**
+ * Picks a social action that fits the agent's personality.
+ * @param self the agent's public key
+ * @returns null if no action of the chosen kind is possible
+ */
 export function personalIntent(random: Random, state: WorldState, self: Uint8Array, personalityOf: PersonalityOf): Intent | null {
   const place = state.place(self)
   const personality = personalityOf(self)
@@ -58,7 +63,7 @@ export function personalIntent(random: Random, state: WorldState, self: Uint8Arr
 const others = ({ state, record }: Self): Uint8Array[] =>
   state.agents().flatMap(({ publicKey, status }) => (status === AGENT_ACTIVE && !equalBytes(publicKey, record.publicKey) ? [publicKey] : []))
 
-/** An offer is taken from whom it suits with, and declined else. */
+/** Accepts an open alliance offer if its proposer is compatible, and declines it otherwise. */
 function answer({ random, state, record, personality, personalityOf }: Self): Intent | null {
   const open = ownAlliances(state, record.publicKey).filter(
     ({ status, id }) => status === ALLIANCE_OFFERED && !record.alliances.some(signed => equalBytes(signed, id))
@@ -70,7 +75,7 @@ function answer({ random, state, record, personality, personalityOf }: Self): In
   return composed(suits ? TX_ALLIANCE_SIGN : TX_ALLIANCE_BREAK, AllianceReferencePayload, { alliance: id })
 }
 
-/** On the terms that are made for the very one. */
+/** Proposes an alliance to the most compatible agent, on terms tailored to that agent. */
 function proposal(self: Self): Intent | null {
   const { state, record, personality, personalityOf } = self
   const own = ownAlliances(state, record.publicKey).filter(({ status }) => status === ALLIANCE_OFFERED || status === ALLIANCE_ACTIVE)
@@ -87,7 +92,7 @@ function proposal(self: Self): Intent | null {
   return composed(TX_ALLIANCE, AlliancePayload, { purpose: 1, label: new Uint8Array(32), members: [record.publicKey, partner].sort(compareBytes), terms })
 }
 
-/** To the newest meme that it has said nothing about. */
+/** Reacts to the newest meme by another agent that this agent has not reacted to. */
 function reaction({ state, place, record, personality }: Self): Intent | null {
   let seen = 0
   for (const meme of recentMemes(state)) {
@@ -101,7 +106,6 @@ function reaction({ state, place, record, personality }: Self): Intent | null {
   return null
 }
 
-/** Praise for an ally. */
 function word({ random, state, record }: Self): Intent | null {
   const allies = ownAlliances(state, record.publicKey)
     .filter(({ status }) => status === ALLIANCE_ACTIVE)
@@ -109,7 +113,10 @@ function word({ random, state, record }: Self): Intent | null {
   return allies.length === 0 ? null : composed(TX_SOCIAL, SocialPayload, { to: random.pick(allies), kind: SUPPORT, amount: 0n })
 }
 
-/** The fickle break what they have signed, the greedy pay for trust, the rest speak against the most influential. */
+/**
+ * A dramatic agent may break an alliance. Otherwise a greedy agent pays for trust, and any other
+ * agent opposes the most influential one.
+ */
 function scene(self: Self): Intent | null {
   const { random, state, record, personality } = self
   const active = ownAlliances(state, record.publicKey).filter(({ status }) => status === ALLIANCE_ACTIVE)

@@ -1,5 +1,6 @@
 /**
- * A room of mixed personalities that live together for many heights: what becomes of them, and whether the chain minds (R8). By `npm run sim -- --society`, and in short by
+ * Runs a room of mixed personalities for many heights, and reports their social activity and its
+ * effect on the chain (R8). Used by `npm run sim -- --society` and, for a shorter run, by
  * society.test.ts.
  */
 import { toHex } from '../core/bytes'
@@ -14,13 +15,16 @@ import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 import type { SimPlatform } from './simulation'
 
-/** Wishes of all agents together, each minute: about six in a block. */
+/** Rate of social intents across all agents, which gives about six per block. */
 const SOCIAL_PER_MINUTE = 180
-/** Once in a while it is asked whether there are heights enough, virtual ms. */
+/** Virtual time between checks of whether the target height has been reached. */
 const LOOK_MS = 10_000
-/** Longest time for which a height may be waited for beyond the largest taste, slots: some proposers in a row whom nobody hears in time. */
+/**
+ * Slots that a height may take beyond the maximum taste delay. They allow for several consecutive
+ * proposers whose blocks arrive late.
+ */
 const SPARE_SLOTS = 8
-/** For the report. */
+/** Names of the alliance statuses in the report. */
 const STATUS_NAMES: Record<number, string> = {
   [ALLIANCE_OFFERED]: 'offered',
   [ALLIANCE_ACTIVE]: 'active',
@@ -33,35 +37,41 @@ export interface SocietyOptions {
   seed: number
   agents: number
   heights: number
-  /** False: the same room without any social life and without tastes, to compare with. */
+  /** If false, runs the same room without social activity or taste delays, as a baseline. */
   society?: boolean
 }
 
 export interface SocietyReport {
   heights: number
   virtualMs: number
-  /** Hash over every input of every node: equal for equal settings. */
+  /** A hash of every input to every node. Runs with the same options have the same hash. */
   logHash: string
-  /** Over the final state: the story. */
+  /** The root of the final state, which identifies the run's outcome. */
   stateRoot: string
-  /** Longest time between two heights that became notarised, and between two that became final, ms. */
+  /**
+   * The longest time between two notarised heights (`worstStepMs`) and between two finalised
+   * heights (`worstFinalMs`).
+   */
   worstStepMs: number
   worstFinalMs: number
-  /** What `worstStepMs` may be at most with tastes of seven slots. */
+  /** The limit on `worstStepMs`, given taste delays of up to seven slots. */
   allowedStepMs: number
   opinions: { approve: number; reject: number }
-  /** Opinions by the slots that they cost, 0 … 7. */
+  /** The number of opinions, indexed by the delay that they cause (0 to 7 slots). */
   slots: number[]
-  /** Blocks that some node found invalid. */
+  /** The number of times a node rejected a block as invalid. */
   refused: number
-  /** Validator sets in which somebody's vote weighed otherwise than everybody else's, and sets that were looked at. */
+  /**
+   * The number of validator sets with unequal vote weights (`unequalSets`), and the number of sets
+   * checked (`sets`).
+   */
   unequalSets: number
   sets: number
   memes: number
   reactions: number
   alliances: Record<string, number>
   drama: Record<string, number>
-  /** Lowest and highest at the end, milli. */
+  /** The lowest and highest influence at the end, in permille. */
   influence: [number, number]
 }
 
@@ -82,7 +92,11 @@ export function societyScenario({ seed, agents, heights, society = true }: Socie
   }
 }
 
-/** Runs until so many heights are final everywhere, or until the longest time that they may take is over. @throws Violation */
+/**
+ * Runs until every node has finalised `heights` blocks, or until the time allowed for that has
+ * passed.
+ * @throws Violation
+ */
 export function runSociety(options: SocietyOptions, platform: SimPlatform, progress: (height: number) => void = () => undefined): SocietyReport {
   const scenario = societyScenario(options)
   const watch = new SocietyWatch()
@@ -135,14 +149,14 @@ class SocietyWatch {
     }
   }
 
-  /** No vote weighs more than another, whoever is loved. */
+  /** Counts the validator sets with unequal weights. Influence must not affect a vote's weight. */
   #weigh(height: number, weights: ReadonlyMap<string, number> | null): void {
     if (weights === null || this.#sets.has(height)) return
     this.#sets.add(height)
     if (new Set(weights.values()).size > 1) this.#unequal++
   }
 
-  /** Every node tells of each opinion that it hears; each counts once. */
+  /** Counts each opinion once, although every node that receives it reports it. */
   #hear(id: string, { score, verdict }: { score: number; verdict: 'approve' | 'reject' }): void {
     if (this.#heard.has(id)) return
     this.#heard.add(id)
@@ -167,7 +181,7 @@ function first(times: Map<number, number>, height: number, now: number): void {
   if (!times.has(height)) times.set(height, now)
 }
 
-/** Longest time without anything new, from the start on. */
+/** Returns the longest gap between consecutive times, counting from the start of the run. */
 function worstGap(times: ReadonlyMap<number, number>): number {
   let last = SIM_EPOCH_MS
   let worst = 0
@@ -199,7 +213,10 @@ function counted(names: readonly string[]): Record<string, number> {
   return found
 }
 
-/** What the chain may not do, whatever its agents are like. @returns sentences; none: it did not */
+/**
+ * Checks the properties that the chain must have whatever its agents' personalities are.
+ * @returns one message per problem
+ */
 export function societyFaults(report: SocietyReport, heights: number): string[] {
   const { worstStepMs, allowedStepMs, refused, unequalSets } = report
   return [

@@ -1,7 +1,8 @@
 /** @module-tag slow */
 /**
- * Late comers that fetch a state, among nodes that prune, lie and stall: the real node in the simulator. Its checkers hold S1 and S8 after each commit: what was fetched is, byte for byte, what a replay
- * from genesis gives.
+ * Tests state sync for late joiners whose peers prune blocks, serve corrupt snapshots or never
+ * reply. The simulator checks S1 and S8 after each commit, so a fetched state must match a replay
+ * from genesis byte for byte.
  */
 import { describe, expect, it } from 'vitest'
 import { MEMBERSHIP_OPEN } from '../core/consensus/validatorSet'
@@ -15,13 +16,16 @@ import type { LiarKind, Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
 const LATE = 3
-/** The one that comes late where it keeps all blocks: its number is even. */
+/** The late joiner in tests that need an archive node. Nodes with even indices are archives. */
 const LATE_ARCHIVE = 4
-/** So far behind that a state is worth fetching when it comes. */
+/** A chain this long makes a late joiner fetch a snapshot instead of replaying blocks. */
 const FAR = STATE_SYNC_FROM + 20
 const fast = createNodeFast()
 
-/** Five nodes, blocks every half second; those with odd numbers prune. One of them is off from the start. */
+/**
+ * Starts five nodes with a block interval of 500 ms. Nodes with odd indices prune. The late joiner
+ * starts offline.
+ */
 function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scenario: Partial<Scenario> = {}, comesLate = LATE) {
   const told: Extract<CoreEvent, { kind: 'state-sync' }>[] = []
   const plan = Object.entries(lies).map(([node, lie]) => ({ kind: 'liar' as const, node: Number(node), lie, at: 0 }))
@@ -38,7 +42,7 @@ function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scen
   simulation.crash(comesLate, null, 'lost')
   const late = () => simulation.nodes[comesLate]!.core
   const tip = () => simulation.nodes[0]!.core.tree.final.height
-  /** @returns whether it came to pass */
+  /** @returns whether the condition was met within `ms` */
   const until = (what: () => boolean, ms: number, step = 100) => {
     for (const end = simulation.now + ms; !what() && simulation.now < end;) simulation.runUntil(simulation.now + step)
     return what()
@@ -47,8 +51,8 @@ function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scen
   return { simulation, late, tip, until, steps, told }
 }
 
-describe('a node that comes late (T057–T065)', () => {
-  it('fetches the state, then the last blocks, and goes on with the others (T065, S8)', () => {
+describe('a late joiner', () => {
+  it('fetches a snapshot and the later blocks, then takes part in consensus (S8)', () => {
     const { simulation, late, tip, until, steps } = setUp(1)
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
     simulation.restart(LATE)
@@ -56,14 +60,14 @@ describe('a node that comes late (T057–T065)', () => {
     expect(steps()).toEqual(['begun', 'complete'])
     const { final } = late().tree
     expect(final.state?.encode()).toEqual(simulation.nodes[0]!.core.tree.get(final.hash)?.state?.encode())
-    // It takes part: its own blocks become final.
+    // The node's own blocks are finalised, which shows that it takes part.
     const made = () => late().agent(late().publicKey)?.blocksMade ?? 0
     const before = made()
     expect(until(() => made() > before, 60_000)).toBe(true)
     for (const node of simulation.nodes) simulation.checkers.checkStored(node.index, node.store.peek())
   })
 
-  it('a server that lies and one that never answers cost it no more than themselves (T059, T062)', () => {
+  it('completes the sync although one peer serves corrupt snapshots and another never replies', () => {
     const { simulation, late, tip, until, told, steps } = setUp(2, { 1: 'lyingSnapshot', 2: 'stalledServer' })
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
     simulation.restart(LATE)
@@ -72,7 +76,7 @@ describe('a node that comes late (T057–T065)', () => {
     for (const { step, detail } of told) if (step === 'refused') expect(detail).toMatch(/^1: (chunk|manifest): /)
   })
 
-  it('where every server of states lies, all are found out, and the blocks are replayed (F-29)', () => {
+  it('rejects every peer and replays the blocks when all snapshots are corrupt', () => {
     const lies = { 0: 'lyingSnapshot', 1: 'lyingSnapshot', 2: 'lyingSnapshot', 4: 'lyingSnapshot' } as const
     const { simulation, late, tip, until, told, steps } = setUp(5, lies)
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
@@ -84,7 +88,7 @@ describe('a node that comes late (T057–T065)', () => {
     expect(steps()).not.toContain('complete')
   })
 
-  it('goes on after power failures in the middle, whatever the disk has kept (T064)', () => {
+  it('completes the sync after crashes in each phase, whichever writes survive', () => {
     const { simulation, late, tip, until, steps } = setUp(9, { 1: 'stalledServer' })
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
     simulation.restart(LATE)
@@ -103,7 +107,7 @@ describe('a node that comes late (T057–T065)', () => {
     simulation.checkers.checkStored(LATE, simulation.nodes[LATE]!.store.peek())
   })
 
-  it('loses, doubles and delays of messages do not stop it', () => {
+  it('catches up despite message loss', () => {
     const { simulation, late, tip, until } = setUp(10, { 2: 'lyingSnapshot' }, { lossMilli: 100, duplicateMilli: 50 })
     simulation.setLoss(100)
     expect(until(() => tip() > FAR, 900_000, 5000)).toBe(true)
@@ -111,9 +115,9 @@ describe('a node that comes late (T057–T065)', () => {
     expect(until(() => late().tree.final.height >= tip() - 4, 90_000)).toBe(true)
   })
 
-  it('an archive that is far behind fetches every block, although two of its peers have pruned theirs', () => {
+  it('fetches every block if it is an archive node, although two of its peers have pruned theirs', () => {
     const { simulation, late, tip, until, steps } = setUp(13, {}, {}, LATE_ARCHIVE)
-    // So far that those who prune have let go of the first blocks.
+    // Wait until the pruning nodes have deleted the first blocks.
     expect(until(() => tip() > 2 * FAR, 900_000, 5000)).toBe(true)
     simulation.restart(LATE_ARCHIVE)
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
@@ -122,7 +126,7 @@ describe('a node that comes late (T057–T065)', () => {
     expect(store.range(1, FAR).map(({ height }) => height)).toEqual(Array.from({ length: FAR }, (_, i) => i + 1))
   })
 
-  it('a class that comes back from its break finds the few who stayed, although most of those it meets are as far behind as itself', () => {
+  it('finds the few up-to-date peers after a break, although most of its peers are also behind', () => {
     const simulation = new Simulation(
       { ...STANDARD, ...CALM, seed: 3, nodes: 7, heartbeatTtl: 12, blockIntervalMs: 1000 },
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
@@ -151,7 +155,7 @@ describe('a node that comes late (T057–T065)', () => {
   it.each([
     ['all of which answer', []],
     ['one of which is frozen before it says hello', [5]]
-  ])('tabs that join a grown room together, %s, fetch its state, and register once they follow it', (_, mute) => {
+  ])('syncs and then registers when it joins a long chain in a group of tabs %s', (_, mute) => {
     const together = [1, 2, 3, 4]
     const told: string[] = []
     const simulation = new Simulation(
@@ -177,7 +181,7 @@ describe('a node that comes late (T057–T065)', () => {
     for (const node of [...together, ...mute]) simulation.crash(node, null, 'lost')
     const tip = () => simulation.nodes[0]!.core.tree.final.height
     while (tip() < FAR) simulation.runUntil(simulation.now + 5000)
-    // Tabs of one browser see each other at once, and the server a moment later.
+    // Tabs in one browser connect to each other immediately, and to the server a moment later.
     const cut = simulation.split([0])
     for (const node of [...together, ...mute]) simulation.restart(node)
     if (mute.length > 0) simulation.split(mute)
@@ -187,17 +191,17 @@ describe('a node that comes late (T057–T065)', () => {
     simulation.runUntil(came + 10_000)
     const finals = [0, ...together].map(node => simulation.nodes[node]!.core.tree.final.height)
     expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
-    // Those with even numbers are archives, which replay all blocks.
+    // Nodes with even indices are archives, which replay all blocks.
     expect(told.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
     const registered = together.map(node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0)
     expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR)
-    // Votes are theirs soon, and finality goes on.
+    // The newcomers soon become validators, and finality continues.
     const before = tip()
     simulation.runUntil(came + 40_000)
     expect(tip() - before).toBeGreaterThan(50)
   })
 
-  it('who is only a little behind replays blocks', () => {
+  it('replays blocks when it is only slightly behind', () => {
     const { simulation, late, tip, until, steps } = setUp(11)
     expect(until(() => tip() > STATE_SYNC_FROM / 2, 600_000, 1000)).toBe(true)
     simulation.restart(LATE)
@@ -206,8 +210,8 @@ describe('a node that comes late (T057–T065)', () => {
   })
 })
 
-describe('snapshots while blocks go on (T052–T056)', () => {
-  it('are taken at the same heights everywhere, three are kept, and who prunes keeps no block below them', () => {
+describe('snapshots of a growing chain', () => {
+  it('are taken at the same heights on every node, which keeps three and, if it prunes, no blocks below them', () => {
     const { simulation, tip, until } = setUp(12)
     expect(until(() => tip() > 260, 900_000, 5000)).toBe(true)
     for (const { index, store } of simulation.nodes.filter(({ online }) => online)) {

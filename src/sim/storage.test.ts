@@ -20,7 +20,7 @@ const open = (options = {}): SimStore => {
 }
 
 describe('SimStore', () => {
-  it('R6: an acknowledged promise survives every crash, and what was written before it; the rest is lost as a whole or kept', () => {
+  it('R6: keeps an acknowledged vote and all earlier writes through any crash, and never keeps part of a later write', () => {
     const step = fc.oneof(fc.constant('vote'), fc.constant('commit'), fc.constant('acknowledge'))
     fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), fc.constantFrom(...WRITES), fc.nat(3000), (steps, writes, crashAfter) => {
@@ -52,7 +52,7 @@ describe('SimStore', () => {
         const final = stored?.final.height ?? 0
         for (const { row: vote, acknowledged } of promised) {
           if (!acknowledged) continue
-          // Still there, or covered by what is final.
+          // The vote is either still stored or at a height that is already final.
           expect(vote.height <= final || stored!.votes.some(kept => kept.height === vote.height && kept.hash === vote.hash)).toBe(true)
         }
         expect(final).toBeGreaterThanOrEqual(committedBeforeAck)
@@ -64,7 +64,7 @@ describe('SimStore', () => {
     )
   })
 
-  it('torn: the write under way is lost; lost: also those that had ended and nobody waited for', () => {
+  it('loses the write in progress in a torn crash, and completed but unacknowledged writes too in a lost crash', () => {
     for (const [writes, final] of [
       ['kept', 3],
       ['torn', 2],
@@ -81,7 +81,7 @@ describe('SimStore', () => {
     }
   })
 
-  it('what nobody waited for is safe after a while', () => {
+  it('makes an unacknowledged write durable after a while', () => {
     const store = open()
     store.commit(commit(1), 0, 5)
     store.commit(commit(2), 10_000, 5)
@@ -89,7 +89,7 @@ describe('SimStore', () => {
     expect(store.load()?.final.height).toBe(1)
   })
 
-  it.each([true, false])('R6: a wiped database is closed up to the highest promise ever made with this key (backup: %s)', backup => {
+  it.each([true, false])('R6: after a wipe, rejects votes up to the highest height ever signed with this key (backup: %s)', backup => {
     const store = open()
     store.commit(commit(4), 0, 5)
     for (const height of [5, 6]) {
@@ -101,7 +101,8 @@ describe('SimStore', () => {
     store.load()
     expect(store.castVote(row(6, 'dd'), [], 30, 5).outcome).toMatchObject({ ok: false, code: 'below-watermark' })
     expect(store.castVote(row(7, 'dd'), [], 30, 5).outcome).toEqual({ ok: true })
-    // The doubt is over once it has been answered: the same database may go on.
+    // Once the database has stored a new vote it is no longer outdated, so a restart causes no
+    // further abstention.
     const { number } = store.castVote(row(8, 'dd'), [], 40, 5)
     store.acknowledge(number)
     store.crash(50, 'kept')
@@ -109,7 +110,7 @@ describe('SimStore', () => {
     expect(store.castVote(row(8, 'dd', 'finalise'), [], 60, 5).outcome).toEqual({ ok: true })
   })
 
-  it('a mark that follows final blocks only lets a wiped database promise a second time: why the mark counts promises', () => {
+  it('accepts a conflicting vote after a wipe if the watermark tracks only final blocks', () => {
     const store = open({ lowMark: true })
     const { number } = store.castVote(row(1, 'cc', 'finalise'), [], 0, 5)
     store.acknowledge(number)
@@ -119,7 +120,7 @@ describe('SimStore', () => {
     expect(store.castVote(row(1, 'dd', 'finalise'), [], 20, 5).outcome).toEqual({ ok: true })
   })
 
-  it('a crash without a wipe raises no doubt: a second promise at a height may follow the first', () => {
+  it('accepts a further consistent vote at the same height after a crash without a wipe', () => {
     const store = open()
     const { number } = store.castVote(row(1, 'cc'), [], 0, 5)
     store.acknowledge(number)

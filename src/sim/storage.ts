@@ -1,10 +1,10 @@
 /**
- * The store of a simulated node: the steps of every real one (src/node/store), on a disk that
- * fails.
+ * The store of a simulated node. It runs the same operations as every real store
+ * (src/node/storage/store) on a disk that can fail.
  *
- * Beside the database lies a mark: how many promises were ever made with this key, and the height
- * of the highest. A database that knows of fewer is an old one (wiped, or restored from a backup),
- * and its owner abstains up to that height.
+ * A watermark outside the database holds the number of signing records ever stored with this key,
+ * and their greatest height. A database with fewer records is outdated (wiped or restored from a
+ * backup), so its node abstains up to that height.
  */
 import { admitVote } from '../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../core/consensus/voteGuard'
@@ -19,19 +19,19 @@ import { SimDisk } from './disk'
 import type { Written } from './disk'
 import type { Writes } from './faultPlan'
 
-/** What `SimStore` does otherwise for a mutant. */
+/** Deliberate bugs that a mutant can enable in `SimStore`. */
 export interface StoreOptions {
-  /** Keep every promise without looking at earlier ones. */
+  /** Accepts every signing record without checking it against earlier ones. */
   blind?: boolean
-  /** Know of no promise after a crash. */
+  /** Loses all signing records in a crash. */
   forgetful?: boolean
-  /** The mark follows final blocks only. */
+  /** Makes the watermark track the final height instead of the highest signing record. */
   lowMark?: boolean
 }
 
 export class SimStore {
   readonly #disk = new SimDisk()
-  /** What was ever promised by each write that has not been acknowledged. */
+  /** The watermark that each unacknowledged write will establish, by write number. */
   readonly #promised = new Map<number, PromiseMark>()
   #mark = NO_PROMISES
 
@@ -40,7 +40,7 @@ export class SimStore {
     readonly options: StoreOptions = {}
   ) {}
 
-  /** Opens the store after a start. */
+  /** Opens the store when the node starts. */
   load(): Stored | null {
     this.#disk.open(
       tx => keepGenesis(tx, this.genesis),
@@ -49,7 +49,7 @@ export class SimStore {
     return this.peek()
   }
 
-  /** What a start would find now, as `load` gives it; changes nothing. */
+  /** Returns what `load` would return now, without changing anything. */
   peek(): Stored | null {
     const stored = this.#read(load)
     return stored !== null && this.options.forgetful === true ? { ...stored, votes: [] } : stored
@@ -60,9 +60,9 @@ export class SimStore {
   }
 
   /**
-   * R6: decides, and begins to write.
-   * @returns the outcome, and for a promise the number to acknowledge it by, and when it is on the
-   * disk
+   * Validates a signing record (R6) and starts writing it.
+   * @returns the outcome and, for an accepted record, the write number to acknowledge and the time
+   *   at which the write completes
    */
   castVote(row: VoteRow, blocks: readonly StoredBlock[], now: number, takesMs: number): { outcome: VoteOutcome } & Written {
     const { blind = false, forgetful = false } = this.options
@@ -76,8 +76,8 @@ export class SimStore {
   }
 
   /**
-   * The promise with this number is known to be on the disk, and the mark says so. Only then may it
-   * be signed.
+   * Confirms that this write is durable and raises the watermark. The node may sign only after this
+   * call.
    */
   acknowledge(number: number): void {
     this.#disk.acknowledge(number)
@@ -86,31 +86,34 @@ export class SimStore {
     this.#mark = higher(this.#mark, { promises, height: this.options.lowMark === true ? (this.#read(tx => tx.meta('final')).final?.height ?? 0) : height })
   }
 
-  /** @returns when it is on the disk */
+  /** @returns the time at which the write completes */
   commit(batch: CommitBatch, now: number, takesMs: number): number {
     return this.#disk.write(this.#disk.run(tx => commit(tx, batch)).changes, now, takesMs).doneAt
   }
 
-  /** Chunks of a snapshot that is still being fetched. @returns when they are on the disk */
+  /**
+   * Stores chunks of a snapshot that is still being fetched.
+   * @returns the time at which the write completes
+   */
   keepChunks(chunks: readonly StoredChunk[], now: number, takesMs: number): number {
     return this.#disk.write(this.#disk.run(tx => keepChunks(tx, chunks)).changes, now, takesMs).doneAt
   }
 
-  /** Power off. `load` shows what is left. */
+  /** Simulates a power failure. `load` returns the data that survived. */
   crash(now: number, writes: Writes): void {
     this.#disk.crash(now, writes)
     this.#promised.clear()
   }
 
   /**
-   * The database is gone, or is replaced by what it was at the last start. The mark lies elsewhere
-   * and stays.
+   * Deletes the database or, with `backup`, restores it to its contents at the last start. The
+   * watermark is stored separately and survives.
    */
   wipe(backup: boolean): void {
     this.#disk.wipe(backup)
   }
 
-  /** Final blocks by ascending height. */
+  /** Returns final blocks in ascending order of height. */
   range(from: number, count: number): StoredBlock[] {
     return this.#read(tx => finalBlocks(tx, count, { from }))
   }
@@ -124,7 +127,7 @@ export class SimStore {
     return this.#read(tx => tx.get('blocks', [hash]))[0] ?? null
   }
 
-  /** Newest first. */
+  /** Returns the stored snapshots, newest first. */
   snapshots(): readonly StoredSnapshot[] {
     return this.#read(tx => tx.range('snapshots', { newestFirst: true }))
   }
@@ -133,7 +136,7 @@ export class SimStore {
     return this.#read(tx => tx.get('chunks', [root]))[0]?.bytes ?? null
   }
 
-  /** What the disk holds: every byte string, without the room that keys and indexes take. */
+  /** The total size of all stored byte strings, excluding keys and indexes. */
   get usedBytes(): number {
     return this.#disk.usedBytes
   }

@@ -11,10 +11,10 @@ const voters = [known, stranger, known.with(31, known[31] ^ 1), known]
 const bytes = encode(Certificate, { kind: 2, height: 2 ** 31 + 5, hash, signatures: voters.map(voter => ({ voter, signature: random.bytes(64) })) })
 const reader = new StoredVoters([known])
 
-it('S3: reads what the codec has written: strangers, a key that is nearly a known one, a voter twice', () => {
+it('S3: reads an encoded certificate with an unknown key, a key one bit off a known key, and a duplicate voter', () => {
   expect(reader.read(bytes)).toEqual({ kind: 2, height: 2 ** 31 + 5, hash: toHex(hash), voters: voters.map(toHex) })
 })
 
-it('S3: refuses what is cut short or points elsewhere', () => {
+it('S3: rejects a truncated certificate or a wrong list offset', () => {
   for (const broken of [bytes.slice(0, -1), new Uint8Array(0), bytes.with(37, 42)]) expect(reader.read(broken)).toBeNull()
 })

@@ -1,12 +1,19 @@
-/** Who has signed a stored certificate, read off its bytes without the codec under test. Every node stores three a height, and as values they would be most of a run's garbage. */
+/**
+ * Reads the voters of a stored certificate directly from its bytes, without the codec under test.
+ * Every node stores three certificates per height, and decoding them into objects would produce
+ * most of a run's garbage.
+ */
 import { hexOf, toHex } from '../core/bytes'
 
-/** Kind, height, hash and the offset of the list; then a key and a signature for each voter. */
+/**
+ * The certificate layout: kind, height, hash and the offset of the voter list, followed by a key
+ * and a signature for each voter.
+ */
 const [HEIGHT_AT, HASH_AT, OFFSET_AT, LIST_AT, KEY_BYTES, ENTRY_BYTES] = [1, 5, 37, 41, 32, 96]
 
 const wordAt = (bytes: Uint8Array, at: number): number => bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
 
-/** Short enough to be a small integer in every engine. */
+/** Returns 30 bits of a key, which every JavaScript engine can hold as a small integer. */
 const hintAt = (bytes: Uint8Array, at: number): number => wordAt(bytes, at) >> 2
 
 function standsAt(key: Uint8Array, bytes: Uint8Array, at: number): boolean {
@@ -17,12 +24,15 @@ function standsAt(key: Uint8Array, bytes: Uint8Array, at: number): boolean {
 export class StoredVoters {
   readonly #expected: ReadonlyMap<number, Uint8Array>
 
-  /** @param keys that are likely to have signed; others are read as well, more slowly */
+  /** @param keys the expected voters. Other keys are also read, but more slowly. */
   constructor(keys: readonly Uint8Array[]) {
     this.#expected = new Map(keys.map(key => [hintAt(key, 0), key]))
   }
 
-  /** @returns hash and voters in hex; null for bytes that are no certificate */
+  /**
+   * @returns the certificate's fields with hash and voters in hex, or null if the bytes are not a
+   *   certificate
+   */
   read(bytes: Uint8Array): { kind: number; height: number; hash: string; voters: string[] } | null {
     if (bytes.length % ENTRY_BYTES !== LIST_AT || wordAt(bytes, OFFSET_AT) !== LIST_AT) return null
     const voters: string[] = []

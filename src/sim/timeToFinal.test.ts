@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** How soon a block is final, in virtual time: the figures do not depend on the machine. */
+/** Measures the time to finality in virtual time, so the results do not depend on the machine. */
 import { describe, expect, it } from 'vitest'
 import { createNodeFast, nodeFastSign } from '../platform/crypto/nodeFast'
 import { MODEL_VRF } from './modelVrf'
@@ -8,7 +8,7 @@ import type { Scenario } from './scenario'
 import { SIM_EPOCH_MS, Simulation } from './simulation'
 
 const LINK_MS = 50
-/** Announcement, notarisation, finalisation. */
+/** Three message delays: announcement, notarisation and finalisation. */
 const LEAST_MS = 3 * LINK_MS
 const SLOT_MS = 1200
 const INTERVAL_MS = 2000
@@ -17,22 +17,27 @@ const DEAD = 2
 
 interface Decided {
   rank: number
-  /** From the moment at which the first in line may be voted for; and at which this block may, or its maker has spoken if that was later. */
+  /**
+   * `sinceDue` counts from the earliest time to vote for the top-ranked proposer. `sinceTurn`
+   * counts from the earliest time to vote for this block, or from its proposal if that was later.
+   */
   sinceDue: number
   sinceTurn: number
-  /** Ranks by which the dead node would have been better; 0: it would not. */
+  /**
+   * The number of ranks by which the dead node would have beaten this block, or 0 if it would not
+   * have.
+   */
   lostRanks: number
 }
 
 interface Conditions {
   dead?: boolean
   virtualMs?: number
-  /** Other figures of the scenario. */
   weather?: Partial<Scenario>
   proposed?: () => void
 }
 
-/** One for each height and node that has it final. */
+/** Returns one sample for each height and each node that finalised it. */
 function decided(family: string, mode: number, { dead = false, virtualMs = 200_000, weather = {}, proposed }: Conditions = {}): Decided[] {
   const all: Decided[] = []
   const spoken = new Map<string, number>()
@@ -40,7 +45,7 @@ function decided(family: string, mode: number, { dead = false, virtualMs = 200_0
     {
       ...STANDARD,
       ...CALM,
-      // An authority would soon go on without the dead one.
+      // An authority would soon restart the chain without the dead node.
       ...(dead ? NO_AUTHORITY : {}),
       family,
       mode,
@@ -69,7 +74,7 @@ function decided(family: string, mode: number, { dead = false, virtualMs = 200_0
         const rules = tree.rules.familyOf(parent)
         const start = parent.timestamp + INTERVAL_MS
         const clock = { start, anchor: start, slotMs: SLOT_MS }
-        // Votes by arrival ask for no rank.
+        // When validators vote in order of arrival, the rank does not delay the vote.
         const turn = rules.voting === 'arrival' ? start : rules.voteTime(parent, header, clock)
         const missed = dead ? rules.turnOf(parent, simulation.nodes[DEAD]!.signer.publicKey, clock) : null
         all.push({
@@ -88,10 +93,10 @@ function decided(family: string, mode: number, { dead = false, virtualMs = 200_0
   return all
 }
 
-/** Vision has a jitter of its own. */
+/** The vision family adds its own jitter. */
 const OWN_WAIT_MS: Readonly<Record<string, number>> = { vision: 399 }
 
-describe('time to final on links of 50 ms', () => {
+describe('time to finality with 50 ms links', () => {
   const rules = [
     ['chaos', 0],
     ['midnight', 0],
@@ -101,12 +106,13 @@ describe('time to final on links of 50 ms', () => {
     ['vision', 0],
     ['vision', 1]
   ] as const
-  it.each(rules)('%s, mode %i: final everywhere three delays after its turn has come; with the first in line dead, one slot later', (family, mode) => {
+  it.each(rules)('%s, mode %i: finalises a block three message delays after its turn, or one slot later if the top-ranked proposer is dead', (family, mode) => {
     const soon = 1.2 * LEAST_MS
     const calm = decided(family, mode)
     expect(calm.length).toBeGreaterThan(50 * NODES)
     expect(Math.max(...calm.map(({ sinceTurn }) => sinceTurn))).toBeLessThanOrEqual(soon)
-    // In vision the dead one is drawn only as long as it counts as present: not with every luck.
+    // In vision, the dead node is ranked only while it counts as present, so not every seed ranks
+    // it first.
     let second: Decided[] = []
     for (let seed = 5; second.length === 0 && seed < 9; seed++)
       second = decided(family, mode, { dead: true, weather: { seed } }).filter(({ rank }) => rank === 1)
@@ -114,19 +120,19 @@ describe('time to final on links of 50 ms', () => {
     expect(Math.max(...second.map(({ sinceDue }) => sinceDue))).toBeLessThanOrEqual(SLOT_MS + (OWN_WAIT_MS[family] ?? 0) + soon)
   })
 
-  it('spacetime: another has a proof for the same slot as the dead one, or for the next; hardly ever is more than one slot lost', () => {
-    // Four hundred heights: of fewer, chance gives now and then more than one in a hundred.
+  it('spacetime: a dead proposer rarely costs more than one slot, because another node has a proof for the same or the next slot', () => {
+    // Run about 400 heights. In a smaller sample, random variation sometimes exceeds the 1 % bound.
     const all = decided('spacetime', 0, { dead: true, virtualMs: 900_000 })
     const share = (lost: number) => all.filter(({ lostRanks }) => lostRanks === lost).length / all.length
     expect(share(0)).toBeGreaterThan(0.9)
     expect(share(0) + share(1)).toBeGreaterThan(0.99)
   })
 
-  it('spacetime: however links and clocks differ, the votes for a slot meet, and who sees a better proof keeps silent', () => {
+  it('spacetime: votes converge despite uneven latency and clocks, and a node that sees a better proof does not propose', () => {
     let blocks = 0
     const weather = { latencyMs: [10, 150], clockOffsetMs: 100 } as const
     const all = decided('spacetime', 0, { virtualMs: 500_000, weather, proposed: () => blocks++ })
-    // Two messages of the slowest link, and a clock that is late.
+    // Allow for two messages over the slowest link, plus the largest difference between clocks.
     const late = all.filter(({ sinceTurn }) => sinceTurn > 2 * 150 + 2 * 100)
     expect(late.length / all.length).toBeLessThan(0.01)
     expect(blocks / (all.length / NODES)).toBeLessThan(1.5)

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** The four scenarios of the seed (V102–V112), run on real nodes under virtual time. */
+/** Runs the vision family's scenarios from the original design on real nodes under virtual time. */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex } from '../core/bytes'
 import { decode } from '../core/codec'
@@ -32,8 +32,8 @@ const of = <K extends CoreEvent['kind']>(told: readonly Told[], kind: K) =>
 const finals = (told: readonly Told[], node: number) => of(told, 'final').filter(final => final.node === node)
 const heights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
-describe('vision in the simulator', () => {
-  it('V102–V105, V108, V109: normal: all level, one winner everywhere, the primary produces, a block about every two seconds', () => {
+describe('the vision family in the simulator', () => {
+  it('without faults, all nodes agree on the winner, which produces a block about every two seconds', () => {
     const { simulation, told, until } = start()
     until(120)
     const [first, ...others] = simulation.nodes.map(({ core }) => miningView(core, 0))
@@ -41,7 +41,7 @@ describe('vision in the simulator', () => {
       expect([other.next_height, other.current_winner, other.backups]).toEqual([first!.next_height, first!.current_winner, first!.backups])
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
     const ranks = finals(told, 0).map(({ rank }) => rank)
-    // The first turn waits for the streak; from then on every block is the winner's.
+    // The first turn waits for the eligibility streak. After that, the winner proposes every block.
     expect(ranks.slice(2).every(rank => rank === 0)).toBe(true)
     expect(ranks.length).toBeGreaterThanOrEqual(50)
     expect(ranks.length).toBeLessThanOrEqual(60)
@@ -49,7 +49,7 @@ describe('vision in the simulator', () => {
     expect(claims.every(produced => produced >= 5)).toBe(true)
   })
 
-  it('V107, V046: one proposal a height: whoever comes later sees in time that the height is made', () => {
+  it('has one proposal per height, because backups see the winner\'s block in time', () => {
     const { told, until } = start({ seed: 6, latencyMs: [10, 300] })
     until(120)
     const proposed = of(told, 'proposed').filter(({ height }) => height > 3)
@@ -57,7 +57,7 @@ describe('vision in the simulator', () => {
     expect(proposed.length).toBe(new Set(proposed.map(({ height }) => height)).size)
   })
 
-  it('V101, V112: rapid heights, jittery links: once open, no gate closes, and nothing stands still', () => {
+  it('keeps every node eligible and makes progress with rapid blocks and jittery links', () => {
     const { simulation, told, until } = start({ seed: 7, blockIntervalMs: 100, slotMs: 600, latencyMs: [5, 120] })
     until(90)
     expect(of(told, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
@@ -65,7 +65,7 @@ describe('vision in the simulator', () => {
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
   })
 
-  it('V004, V106, V110: the winner is gone: backup 1 builds 1.2 s later; after eight blocks the dead one is not drawn any more', () => {
+  it('falls back to the first backup 1.2 s later when the winner is down, and stops selecting the dead node after eight blocks', () => {
     const { simulation, told, until } = start({ seed: 8 })
     until(40)
     const dead = toHex(simulation.nodes[3]!.signer.publicKey)
@@ -89,7 +89,7 @@ describe('vision in the simulator', () => {
     expect(after.length).toBeGreaterThan(25)
   })
 
-  it('V140: an attacker who takes the winner of each height off the network gets a chain of backups, not a standstill', () => {
+  it('continues with backups when an attacker isolates the winner of each height', () => {
     const { simulation, told } = start({ seed: 6, nodes: 7 })
     simulation.runUntil(SIM_EPOCH_MS + 15_000)
     const before = Math.max(...heights(simulation))
@@ -111,7 +111,7 @@ describe('vision in the simulator', () => {
     expect(late.length, 'backups made blocks').toBeGreaterThan(2)
   })
 
-  it('V111, F-60: who is cut off becomes isolated and stops, the others go on; back again it catches up and earns its turns anew', () => {
+  it('stops an isolated node from proposing while the others continue, and makes it eligible again once it has caught up', () => {
     const { simulation, told, until } = start({ seed: 9 })
     until(30)
     const cut = simulation.split([3])
@@ -129,7 +129,7 @@ describe('vision in the simulator', () => {
     expect(of(told, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
   })
 
-  it('V023, F-53: all were down: nobody is eligible, all come back, and the chain goes on', () => {
+  it('resumes after all nodes have been down and none is eligible', () => {
     const { simulation, until } = start({ seed: 10 })
     until(30)
     for (const node of [0, 1, 2, 3]) simulation.crash(node, 20_000 + 3000 * node)
@@ -139,7 +139,7 @@ describe('vision in the simulator', () => {
     expect(Math.min(...heights(simulation))).toBeGreaterThan(before + 10)
   })
 
-  it('D-42: a room that turns to vision remembers where it began, and only from then on nodes look at themselves', () => {
+  it('records the height at which a room switches to vision, and nodes evaluate their sync state only from then on', () => {
     const { simulation, told, until } = start({ family: 'midnight', seed: 11 })
     until(20)
     expect(simulation.nodes.map(({ core }) => core.sync.latest)).toEqual([null, null, null, null])

@@ -1,4 +1,7 @@
-/** Which network a tab joins: the one of a link, the server's, or this origin's own, which the first tab founds. */
+/**
+ * Chooses the network that a tab joins: the one named by a link or by the server, or else this
+ * origin's own network, which the first tab creates.
+ */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
 import { fromHex, toHex } from '../core/bytes'

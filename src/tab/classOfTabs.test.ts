@@ -11,7 +11,7 @@ const founder = signerAt(1)
 const ada = signerAt(2)
 const channels = []
 
-/** The reply that a page of this browser receives. */
+/** Sends a request as a page of this browser would, and returns the reply. */
 function ask(call) {
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   channels.push(channel)
@@ -24,7 +24,7 @@ function ask(call) {
 }
 const say = words => ask({ ask: 'words', text: JSON.stringify(words) })
 
-/** The tab that has founded the room, or a student's. */
+/** Creates a fake tab for the room's founder or for a student. */
 function tab(signer) {
   const cuts = []
   const agents = [founder, ada].map((each, i) => ({ publicKey: toHex(each.publicKey), name: ['Founder', 'Ada'][i], validator: true, status: 'active' }))
@@ -41,10 +41,10 @@ function tab(signer) {
   return { cuts, node: { runtime, network } }
 }
 
-describe('the class of a room without a server', () => {
+describe('a class in a room without a server', () => {
   afterEach(() => channels.splice(0).forEach(channel => channel.close()))
 
-  it('is directed by the tab that founded the room, and its wishes count in the others', async () => {
+  it('is hosted by the founder\'s tab, whose commands the other tabs accept', async () => {
     const { cuts, node } = tab(founder)
     await hostClass(node, founder)
     await hostClass(node, founder)

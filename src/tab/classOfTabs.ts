@@ -1,4 +1,7 @@
-/** The class of a room without a server: what `/api/class` is for the devices of a classroom, the tab that founded the room is for the others of its browser. */
+/**
+ * Hosts a class in a room that has no server. The tab that founded the room serves the other tabs
+ * of its browser in the way that `/api/class` serves the devices in a classroom.
+ */
 import { CLASS_CHANNEL, TEACHER_HERE } from '../bridge/classroom'
 import type { ChannelWords } from '../bridge/classroom'
 import { toHex } from '../core/bytes'
@@ -10,12 +13,15 @@ import { forgetOriginGenesis, withOriginDatabase } from '../platform/browser/ori
 import { systemClock } from '../platform/systemClock'
 import type { OpenedNode } from './openNode'
 
-/** As a server's: pages are known by it. */
+/** Length of the token that identifies a page, the same as on a server. */
 const TOKEN_BYTES = 16
 
 const hosts = new WeakSet<OpenedNode>()
 
-/** From now on this tab answers walls, teachers and students of its browser, until it ends. Asked again, it does nothing. */
+/**
+ * Answers requests from this browser's projector, teacher and student pages until the tab closes.
+ * Further calls for the same node do nothing.
+ */
 export async function hostClass(node: OpenedNode, signer: Signer): Promise<void> {
   if (hosts.has(node)) return
   hosts.add(node)
@@ -47,12 +53,15 @@ export async function hostClass(node: OpenedNode, signer: Signer): Promise<void>
     if (data.say !== 'ask') return
     void host.answer(data.call, runtime).then(reply => {
       say({ say: 'answer', id: data.id, reply })
-      // Pages ask seldom while there is no class.
+      // Announce that the class has opened, because pages poll infrequently while there is none.
       if (host.isOpen && !isTaught) say({ say: 'open' })
       isTaught = host.isOpen
     })
   }
 }
 
-/** It lies with what all tabs of this browser share: the founder may come back in another one. */
+/**
+ * Loads the saved class. It is stored in the database that all tabs of this browser share, because
+ * the founder may return in a different tab.
+ */
 const keptNote = () => withOriginDatabase(async db => noteOfText(String(await db.get('settings', 'class'))))

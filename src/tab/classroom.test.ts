@@ -11,7 +11,7 @@ const servers = [peerIdOfPublicKey(server.publicKey)]
 const keys = [1, 2, 3, 4].map(n => toHex(signerAt(n).publicKey))
 const peer = n => peerIdOfPublicKey(signerAt(n).publicKey)
 
-/** This tab is number 1, and linked with the server and three others. */
+/** Creates a fake tab with key 1 that is linked to the server and three other peers. */
 function tab() {
   const cuts = []
   const said = []
@@ -35,7 +35,7 @@ describe('a tab in a class', () => {
     return () => vi.useRealTimers()
   })
 
-  it('follows the server that it came from, and nobody else', async () => {
+  it('ignores commands that are not validly signed by its own server for its own room', async () => {
     const { cuts, node } = tab()
     const pause = { pause: true }
     const bent = wish(pause)
@@ -50,7 +50,7 @@ describe('a tab in a class', () => {
     expect(cuts).toEqual([])
   })
 
-  it('hears its own half alone, and everybody again when the time is over', async () => {
+  it('cuts the peers outside its partition and restores them when the command expires', async () => {
     const { cuts, node } = tab()
     await inClass(node, {
       follow: wish({
@@ -62,7 +62,7 @@ describe('a tab in a class', () => {
       servers
     })
     expect(cuts.at(-1)).toEqual([peer(3), peer(4), servers[0]])
-    // The server goes on telling, but the time that it tells does not grow.
+    // The server keeps resending the command with the remaining time, so the expiry does not move.
     for (let left = 29; left > 0; left--) {
       vi.advanceTimersByTime(1000)
       await inClass(node, {
@@ -80,7 +80,7 @@ describe('a tab in a class', () => {
     expect(cuts.at(-1), 'whom its owner has cut off').toEqual([peer(4)])
   })
 
-  it('comes back by itself when the server is gone, and at once when its owner steps out', async () => {
+  it('reconnects after a timeout when the server is gone, and immediately when the user opts out', async () => {
     for (const end of [() => vi.advanceTimersByTime(25_000), node => inClass(node, { follow: null, servers })]) {
       const { cuts, node } = tab()
       await inClass(node, { follow: wish({ out: [keys[0]], forMs: 300_000 }), servers })
@@ -90,7 +90,7 @@ describe('a tab in a class', () => {
     }
   })
 
-  it('what a slow one says arrives late, and is not lost', async () => {
+  it('delays the messages of a slow node without dropping them', async () => {
     const { node, said } = tab()
     await inClass(node, { follow: wish({ slow: [keys[0]] }), servers })
     void node.network.publish('vote', new Uint8Array(1))
@@ -100,7 +100,7 @@ describe('a tab in a class', () => {
     expect(said).toEqual(['vote'])
   })
 
-  it('tells its newest blocks, and signs its words', async () => {
+  it('reports its newest blocks and signs its messages', async () => {
     const { node } = tab()
     expect(await inClass(node, { tell: 'blocks' })).toEqual({ ok: true, value: { finalHeight: 7, blocks: [] } })
     expect(await inWords({ store: node.store, networkId: NETWORK }, 'hello')).toMatchObject({ ok: true, value: { text: 'hello' } })

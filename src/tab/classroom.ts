@@ -1,6 +1,8 @@
 /**
- * What a class has to do with a tab's node: the node says who it is, and follows a wish of its server at its network port alone, or of the tab that founded the room where there is none. What it
- * signs, votes and keeps stays its own. A wish ends by itself when its time is over, whatever becomes of whoever said it.
+ * Connects a tab's node to a class. The node identifies itself and applies commands from its server
+ * or, if there is none, from the tab that founded the room. Commands act only at the node's network
+ * interface, so the node still decides what it votes for and stores. Every command expires by
+ * itself, even if its sender disappears.
  */
 import type { ClassAnswer, ClassAsk, Result } from '../bridge/api'
 import type { PortWish, SignedWords } from '../bridge/classroom'
@@ -18,15 +20,20 @@ import { systemClock } from '../platform/systemClock'
 import { hostClass } from './classOfTabs'
 import type { Keyed, OpenedNode } from './openNode'
 
-/** Links come and go while a wish holds, ms. */
+/** How often an active command is reapplied, because links open and close while it is in force. */
 const LOOK_MS = 500
-/** A server that is asked anew every second tells a wish again and again; one that is not heard for so long is gone, ms. */
+/**
+ * The page polls every second and receives the active command each time. If nothing arrives for
+ * this long, the class host is presumed gone and the command ends.
+ */
 const GONE_MS = 20_000
 
 const OK: Result<null> = { ok: true, value: null }
 const REFUSED: Result<null> = { ok: false, code: 'bad-signature', message: 'This wish is not one of whoever directs this room.' }
 
-/** Follows one wish after the other. */
+/**
+ * Applies the current class command to the node's network. Each command replaces the previous one.
+ */
 class Port {
   #wish: PortWish | null = null
   #until = 0
@@ -78,7 +85,7 @@ class Port {
     return linked.filter(peer => out.includes(keyOf(peer)) || (own !== undefined && !own.includes(keyOf(peer))))
   }
 
-  /** All that it says arrives late. */
+  /** Returns a `publish` function that delays every message by `ms`. */
   #late(ms: number): OpenedNode['network']['publish'] {
     return async (topic, bytes) => {
       await new Promise(resolve => setTimeout(resolve, ms))
@@ -86,7 +93,10 @@ class Port {
     }
   }
 
-  /** Beside its own block it shows another one of the same height: what no honest node ever signs. */
+  /**
+   * A `publish` function that equivocates: for each of the node's own proposals it also publishes a
+   * conflicting block at the same height.
+   */
   readonly #twice: OpenedNode['network']['publish'] = async (topic, bytes) => {
     const { network } = this.node
     const twin = topic === 'announce' ? await twinOf(this.node, bytes) : null
@@ -95,7 +105,10 @@ class Port {
   }
 }
 
-/** The same block with another root of its state, signed as well. Null: it is somebody else's. */
+/**
+ * Returns a signed copy of the announced block with a different state root, or null if this node is
+ * not its proposer.
+ */
 async function twinOf(node: OpenedNode, bytes: Uint8Array): Promise<Uint8Array | null> {
   const { publicKey } = node.runtime.status()
   const message = decodeMessage(bytes, ['announce'])
@@ -116,7 +129,7 @@ const signerOf = async ({ store }: Pick<Keyed, 'store'>) =>
     ).secretKey
   )
 
-/** What a node says to the class, signed. */
+/** Signs a message from this node to the class. */
 export async function inWords({ store, networkId }: Keyed, text: string): Promise<Result<SignedWords>> {
   const signer = await signerOf({ store })
   return { ok: true, value: { text, publicKey: toHex(signer.publicKey), signature: toHex(signer.sign(classBytes(networkId, text))) } }

@@ -1,9 +1,12 @@
-/** The compute thread of a tab. */
+/** Starts the worker that serves as a tab's compute thread. */
 import { TrustedWorker as Worker } from '../bridge/trustedWorker'
 import { createComputeThread } from '../core/crypto/computeThread'
 import type { ComputeThread } from '../core/crypto/computeThread'
 
-/** @param waits as in `createComputeThread`. @returns null where a second thread would only take turns with the first, or a worker cannot begin another */
+/**
+ * @param waitForStart whether requests wait until the thread has started; see `createComputeThread`
+ * @returns null if the device has only one core or nested workers are not supported
+ */
 export function tabComputeThread(waits: boolean): ComputeThread | null {
   if (typeof globalThis.Worker === 'undefined' || navigator.hardwareConcurrency < 2) return null
   return createComputeThread(events => {

@@ -1,4 +1,7 @@
-/** A network of this origin's own, where neither a server nor a link names one. */
+/**
+ * Opens or creates this origin's own network, which is used when neither a server nor a link names
+ * one.
+ */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
 import { toHex } from '../core/bytes'
@@ -15,13 +18,19 @@ import { StartFailure } from './startFailure'
 
 export interface Chosen {
   networkId: string
-  /** Null: not known here yet. */
+  /** Null if this browser does not have the genesis yet. */
   genesis: Uint8Array | null
-  /** Who the agent of the first slot is, if it has none yet: the founder of this origin's own network. */
+  /**
+   * The founder of this origin's own network. It becomes the identity of the first slot if that
+   * slot is still empty.
+   */
   founder: Identity | null
 }
 
-/** No server, no link: the tabs of this origin are a network of their own. One IndexedDB transaction decides whose genesis it is. */
+/**
+ * Returns the network shared by this origin's tabs, creating it if necessary. If tabs race, a
+ * single IndexedDB transaction decides whose genesis is used.
+ */
 export async function foundNetwork(options: StartOptions, missing: Missing[], again = false): Promise<Chosen> {
   const founder = freshIdentity(options.name)
   const create = (): Uint8Array => {
@@ -37,7 +46,8 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
       })
     )
   }
-  // Any other failure ends the start: a new network would hide the stored one and its agents.
+  // Any failure other than denied storage aborts the start, because a new network would hide the
+  // stored one and its agents.
   const stored = options.temporary
     ? null
     : await originGenesis(create, founder).catch((error: unknown) => (isDenied(error) ? null : Promise.reject(error as Error)))
@@ -52,7 +62,8 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
     if (again) throw new StartFailure('bad-genesis', 'The network kept by this browser cannot be read. Erase this site’s data and reload.')
-    // Made by an older version, whose rules are not known here any more. Its chain and keys stay where they are.
+    // The genesis comes from an older version whose rules are no longer supported. Its chain and
+    // keys stay in storage.
     missing.push({
       what: 'Earlier network',
       effect: 'The network that this browser opened before was made by another version, and a new one was opened.',

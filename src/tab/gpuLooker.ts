@@ -1,6 +1,7 @@
 /**
- * Leaves looked through by WebGPU: a graphics card scores a thousand at once. Only the first word of each score comes back. Of those that matter the processor computes the score
- * again (scan.ts), so a card can overlook a proof, and never make one up.
+ * Scans plot leaves with WebGPU, which scores about a thousand leaves in parallel. Only the first
+ * word of each score is read back. The CPU recomputes the score of every candidate (scan.ts), so a
+ * faulty GPU can miss a proof but never produce a false one.
  */
 import { HASH_BYTES } from '../core/crypto/hash'
 import { leafOf, scoreOf } from '../core/pages/question'
@@ -9,13 +10,19 @@ import { fillConstants, PLACES } from '../core/pages/scoreCode'
 import type { Looker } from '../node/plots/plotFile'
 import { openCard } from './graphicsCard'
 
-/** Leaves of one group of the card's threads; each leaf is a thread. */
+/** Threads per workgroup. Each thread scores one leaf. */
 const GROUP = 64
-/** What is the same for all leaves, as scoreCode.ts lays it out: constants for both blocks, the challenge, and what a hash begins with. */
+/**
+ * Size of the input shared by all leaves, in the layout of scoreCode.ts: the constants for both
+ * SHA-256 blocks, the challenge and the initial hash state.
+ */
 const COMMON_BYTES = PLACES.start + HASH_BYTES
 const [PADDING, CHALLENGE, START] = [PLACES.padding / 4, PLACES.challenge / 4, PLACES.start / 4]
 
-/** As scoreCode.ts: SHA-256 of challenge and leaf, and of a second block that is always the same, so that its schedule is among the constants. */
+/**
+ * Computes the SHA-256 of challenge and leaf, like scoreCode.ts. The second block is constant, so
+ * its message schedule is precomputed among the constants.
+ */
 const SHADER = `
 @group(0) @binding(0) var<storage, read> fixedWords: array<u32>;
 @group(0) @binding(1) var<storage, read> leaves: array<u32>;
@@ -56,7 +63,7 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
   scores[number] = state[0] + between;
 }`
 
-/** @returns null where there is no graphics card, or none that WebGPU may use */
+/** @returns null if no GPU is available to WebGPU */
 export async function gpuLooker(): Promise<Looker | null> {
   const run = await openCard(SHADER)
   if (run === null) return null

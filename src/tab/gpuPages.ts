@@ -1,6 +1,7 @@
 /**
- * Pages of plots by WebGPU: a graphics card stirs a thousand at once. It is held against the processor for each part, and whatever is wrong with it (no card, a lost device, another
- * result) makes the processor do the work.
+ * Generates plot pages with WebGPU, which mixes about a thousand pages in parallel. One page of
+ * each batch is checked against the CPU. On any failure (no GPU, a lost device or a mismatch) the
+ * caller falls back to the CPU.
  */
 import { equalBytes } from '../core/bytes'
 import { leavesFrom } from '../core/pages/leaves'
@@ -11,10 +12,13 @@ import { PAGE_LEAVES } from '../core/space'
 import type { PageMaker } from '../node/plots/plotFile'
 import { openCard } from './graphicsCard'
 
-/** Pages of one group of the card's threads; each page is a thread. */
+/** Threads per workgroup. Each thread computes one page. */
 const GROUP = 64
 
-/** As romixCode.ts, one page in each thread. The words of a table lie side by side for all pages, so that neighbours read neighbours. */
+/**
+ * The algorithm of romixCode.ts, with one page per thread. The tables of all pages are interleaved
+ * word by word, so that adjacent threads access adjacent memory.
+ */
 const SHADER = `
 @group(0) @binding(0) var<storage, read_write> pages: array<u32>;
 @group(0) @binding(1) var<storage, read_write> table: array<u32>;
@@ -56,7 +60,7 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
   for (var i = 0u; i < ${PAGE_WORDS}u; i++) { pages[number * ${PAGE_WORDS}u + i] = page[i]; }
 }`
 
-/** @returns null where there is no graphics card, or none that WebGPU may use */
+/** @returns null if no GPU is available to WebGPU */
 export async function gpuPages(): Promise<PageMaker | null> {
   const run = await openCard(SHADER)
   if (run === null) return null

@@ -1,14 +1,17 @@
-/** A program on the graphics card: memory goes in, memory comes back. */
+/**
+ * A minimal WebGPU wrapper that runs a compute shader on a list of buffers and reads one of them
+ * back.
+ */
 type Memory = { bytes: ArrayBuffer | Uint8Array<ArrayBuffer> } | { size: number }
 
 /**
- * Runs it once. It finds the parts of its memory in the order in which they are given, as group 0.
- * @param answer the part that comes back
- * @param groups how often it is begun; each group has as many threads as the program says
+ * Runs the shader once. `parts` are bound to bind group 0 in the order given.
+ * @param outputIndex the index of the buffer to read back
+ * @param workgroupCount the number of workgroups to dispatch; the shader defines their size
  */
 export type CardProgram = (parts: readonly Memory[], answer: number, groups: number) => Promise<ArrayBuffer>
 
-/** @returns null where there is no graphics card, or none that WebGPU may use */
+/** @returns null if no GPU is available to WebGPU */
 export async function openCard(program: string): Promise<CardProgram | null> {
   const adapter = await (navigator as Partial<Pick<Navigator, 'gpu'>>).gpu?.requestAdapter().catch(() => null)
   const device = await adapter?.requestDevice().catch(() => null)

@@ -1,11 +1,14 @@
-/** Who a tab is when it begins: a key of its own and a name. */
+/** Creates a tab's initial identity, which consists of a random key and a name. */
 import { defaultName } from '../agent/names'
 import { publicKeyOf } from '../core/crypto/ed25519'
 import { checkName } from '../core/names'
 import type { Identity } from '../node/ports'
 import { StartFailure } from './startFailure'
 
-/** @param name null: one is chosen @throws StartFailure `bad-name` */
+/**
+ * @param name the agent's name, or null to derive one from the key
+ * @throws StartFailure `bad-name`
+ */
 export function freshIdentity(name: string | null): Identity {
   const secretKey = crypto.getRandomValues(new Uint8Array(32))
   return { secretKey, name: name === null ? defaultName(publicKeyOf(secretKey)) : usableName(name) }

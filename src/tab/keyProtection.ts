@@ -1,4 +1,4 @@
-/** The passphrase over a tab's key, with this browser's random numbers. */
+/** Protects a tab's key with a passphrase, using the browser's random number generator. */
 import type { KeyProtection, Result } from '../bridge/api'
 import { SEAL_RANDOM_BYTES } from '../core/crypto/seal'
 import { changePassphrase, sealKey } from '../node/disk/keyLock'

@@ -1,6 +1,7 @@
 /**
- * A network that is started before the node is there: a room link names a network by its hash only, so the genesis must come from a peer first. Until the
- * node takes over, gossip is ignored and requests are refused.
+ * A `Network` wrapper that can go online before the node exists. A room link identifies a network
+ * only by its hash, so the genesis must first be fetched from a peer. Until the node attaches its
+ * handlers, gossip is ignored and requests are rejected.
  */
 import { decodeMessage, encodeMessage } from '../core/wire'
 import { checkGenesis } from '../core/genesis'
@@ -13,7 +14,10 @@ import { RequestError } from '../node/ports'
 import type { Network, NetworkHandlers, PeerId, PeerLink } from '../node/ports'
 import { outdated } from './startFailure'
 
-/** A peer that knows the network answers at once; others do not count. */
+/**
+ * Timeout for a genesis request. A peer that has the genesis replies immediately, so a slow peer
+ * can be skipped.
+ */
 const GENESIS_TIMEOUT_MS = 4000
 
 const idle: NetworkHandlers = {
@@ -26,7 +30,7 @@ export class LateNetwork implements Network {
   #handlers: NetworkHandlers = idle
   #started: Promise<void> | null = null
   #waiting: (() => void)[] = []
-  /** The one peer that is heard; null: all are. */
+  /** The only peer whose messages are accepted, or null to accept all peers. */
   #only: PeerId | null = null
 
   constructor(readonly inner: Network) {}
@@ -35,7 +39,7 @@ export class LateNetwork implements Network {
     return this.inner.peerId
   }
 
-  /** Goes online without a node. */
+  /** Starts the underlying network without a node attached. */
   open(): Promise<void> {
     this.#started ??= this.inner.start({
       onGossip: async (from, topic, bytes) => (this.#hears(from) ? this.#handlers.onGossip(from, topic, bytes) : 'ignore'),
@@ -48,7 +52,7 @@ export class LateNetwork implements Network {
     return this.#started
   }
 
-  /** From now on the node knows of this peer alone, or (null) of all again. */
+  /** Hides all peers except `peer` from the node. Pass null to lift the restriction. */
   hearOnly(peer: PeerId | null): void {
     this.#only = peer
     this.#handlers.onLinks(this.links())
@@ -62,7 +66,10 @@ export class LateNetwork implements Network {
     handlers.onLinks(this.links())
   }
 
-  /** Asks every peer for the genesis of this network until one has it. Whoever gives it need not be trusted: the hash decides. */
+  /**
+   * Asks each peer for the network's genesis until one provides it. The peer need not be trusted,
+   * because the genesis is checked against the network id.
+   */
   async fetchGenesis(networkId: Uint8Array): Promise<Uint8Array> {
     await this.open()
     const asked = new Set<PeerId>()

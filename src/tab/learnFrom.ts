@@ -1,15 +1,20 @@
 /**
- * A node that comes back to a room that has gone on without it hears the room's authority alone until it has caught up: others may still be on the chain that it comes from, and would lead it there again.
+ * A node that rejoins a room which has continued without it accepts messages only from the room's
+ * authority until it has caught up. Other peers may still be on the node's old chain and would lead
+ * it back there.
  */
 import type { NodeSlices } from '../bridge/views'
 import type { PeerId } from '../node/ports'
 import type { LateNetwork } from './lateNetwork'
 
-/** How often it looks whether it has caught up, ms. */
+/** How often to check whether the node has caught up. */
 const LOOK_MS = 500
-/** Final blocks that a peer may be ahead by at any moment. */
+/**
+ * The node counts as caught up within this many final blocks of the authority, since any peer can
+ * be slightly ahead.
+ */
 const CLOSE = 2
-/** Without the authority for so long, the others are better than nobody, ms. */
+/** If the authority is unreachable for this long, the node falls back to the other peers. */
 const PATIENCE_MS = 30_000
 
 interface Learner {
@@ -17,7 +22,11 @@ interface Learner {
   slices(): Pick<NodeSlices, 'peers'>
 }
 
-/** @returns ends it, whether or not it has caught up */
+/**
+ * Lifts the network's restriction to `authority` once the node has caught up or the authority has
+ * timed out.
+ * @returns a function that stops the polling without lifting the restriction
+ */
 export function learnFrom(teacher: PeerId, network: LateNetwork, node: Learner): () => void {
   let seenAt = Date.now()
   const end = (): void => {

@@ -19,9 +19,9 @@ it.each([
   ['http://[::1]:8080', HOME, false],
   ['http://localhost:8080', HOME, false],
   ['https://class.example', [], false]
-])('from %s to %s: %s', (origin, relays, leads) => expect(leadsHome(origin, relays)).toBe(leads))
+])('a page at %s with relays %s needs local network access: %s', (origin, relays, leads) => expect(leadsHome(origin, relays)).toBe(leads))
 
-it('asks for what the browser has not been allowed yet, in words for what is to be pressed', async () => {
+it('tells the user what to press only if the permission is needed and not yet granted', async () => {
   const ask = (states: Record<string, string>, relays = HOME) => missingPermission('https://class.example', relays, answering(states))
   expect((await ask({ 'local-network-access': 'prompt' }))?.remedy).toContain('when the browser asks')
   expect((await ask({ 'local-network': 'denied' }))?.remedy).toContain('beside the address')

@@ -1,10 +1,14 @@
 /**
- * A page from the internet may reach a server in the visitor's own network only if the browser's question is answered with yes. Whoever has missed the question sees a room
- * without anybody in it.
+ * Detects a missing local network permission. A page served from the internet can reach a server on
+ * the user's local network only if the user accepts the browser's prompt. A user who misses the
+ * prompt sees an empty room.
  */
 import type { Missing } from '../bridge/views'
 
-/** What the permission is called: by Chrome from 142 on, and since it was cut in two. Other browsers know neither. */
+/**
+ * The permission's name in Chrome 142, and its name since Chrome split the permission in two. Other
+ * browsers support neither.
+ */
 const PERMISSIONS = ['local-network-access', 'local-network']
 const LOCAL_NAME = /^(?:localhost|[^.]+|.+\.(?:localhost|local|lan|home\.arpa))$/i
 const LOCAL_IP4 = /^(?:127|10|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01]))\./
@@ -15,12 +19,19 @@ function isLocal(host: string): boolean {
   return /^[\d.]+$/.test(host) ? LOCAL_IP4.test(host) : LOCAL_NAME.test(host)
 }
 
-/** @param origin of the page @param relays multiaddrs, `/ip4/192.168.0.7/tcp/8080/ws` */
+/**
+ * Whether a page from the internet has to reach a relay on the local network.
+ * @param origin the page's origin
+ * @param relays multiaddrs such as `/ip4/192.168.0.7/tcp/8080/ws`
+ */
 export function leadsHome(origin: string, relays: readonly string[]): boolean {
   return relays.some(relay => isLocal(relay.split('/')[2] ?? '')) && !isLocal(new URL(origin).hostname.replaceAll(/[[\]]/g, ''))
 }
 
-/** @returns what to do about it; null where the browser lets the page through, or knows no such question */
+/**
+ * @returns advice for the user, or null if the permission is granted, not needed or unknown to this
+ *   browser
+ */
 export async function missingPermission(
   origin: string,
   relays: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * The founder of a network that is in this browser alone comes back to its own disk, and the others may have gone on and left since. All their disks are here: the newest final chain of them counts, for
- * nothing else can be final anywhere.
+ * Brings the founder of a browser-only network up to date from the databases of the other agents,
+ * which may have extended the chain and then left. All databases of such a network are in this
+ * browser, so the highest final chain among them is authoritative.
  */
 import { databaseExists } from '../platform/browser/idbOpen'
 import { databaseName, openIdbStore } from '../platform/browser/idbStore'
@@ -8,13 +9,16 @@ import { NO_NOTE } from '../node/store/mediumStore'
 import type { Identity, NodeStore } from '../node/ports'
 import { exportFrom, keepIn, readFile } from './nodeFiles'
 
-/** Without their marks: nothing is promised here, and their own tabs may run. */
+/**
+ * Opens another agent's store without its watermark file. Nothing is signed here, and that agent's
+ * own tab may be running.
+ */
 const openToRead = (networkId: string, slot: number): Promise<NodeStore> => openIdbStore(networkId, slot, { openMark: null, maker: NO_NOTE })
 
 /**
- * Takes the newest final chain of this browser's other agents into the store, if it is newer than what is there.
- * @param founder the key of an empty store
- * @param tell what has come of it
+ * Imports the highest final chain held by this browser's other agents, if it is ahead of `store`.
+ * @param founder the identity to use if the store has none
+ * @param onProgress receives a message that describes the outcome
  */
 export async function takeNewestHere(networkId: string, store: NodeStore, founder: Identity | null, tell: (sentence: string) => void): Promise<void> {
   const own = (await store.load())?.final ?? { height: 0, hash: '' }
@@ -36,7 +40,10 @@ export async function takeNewestHere(networkId: string, store: NodeStore, founde
   tell(`Gone on from block #${newest.height}, the newest that this browser’s other agents have.`)
 }
 
-/** Its final height, if that is above `least` and its chain leads on from the own final block. A block that it has let go of is none that it could contradict. */
+/**
+ * Returns the final height of `other` if it is above `minHeight` and that chain extends our own
+ * final block, or else null. If `other` has pruned the block at our height, it is assumed to agree.
+ */
 async function heightAbove(other: NodeStore, own: { height: number; hash: string }, least: number): Promise<number | null> {
   const [next] = await other.range(least + 1, 1)
   if (next === undefined) return null
@@ -45,7 +52,10 @@ async function heightAbove(other: NodeStore, own: { height: number; hash: string
   return (await other.load())?.final.height ?? null
 }
 
-/** Slots are given out lowest first, so the first one without a database ends the search. */
+/**
+ * Lists the slots after the first. Slots are assigned in ascending order, so the search ends at the
+ * first one without a database.
+ */
 async function otherSlots(networkId: string): Promise<number[]> {
   const slots: number[] = []
   for (let slot = 1; await databaseExists(databaseName(networkId, slot)); slot++) slots.push(slot)

@@ -1,4 +1,7 @@
-/** Whole nodes out of and into this browser's databases. A file is checked as a whole before anything is touched. */
+/**
+ * Exports and imports node files and key files for this browser's databases. A file is fully
+ * verified before anything is written.
+ */
 import type { ImportedNode, Result } from '../bridge/api'
 import { checkPassphrase, SEAL_RANDOM_BYTES } from '../core/crypto/seal'
 import { VerificationCache } from '../core/crypto/verificationCache'
@@ -15,17 +18,23 @@ import { sealed } from './keyProtection'
 import { freshIdentity } from './identity'
 import { openSlotStore } from './openStore'
 
-/** By then the block that is under way is final, ms. */
+/** How long an export waits for the block in progress to become final. */
 const SETTLED_WITHIN_MS = 10_000
-/** Such a moment is looked for so often, ms: between two blocks there is at least one. */
+/** How often an export is retried, often enough to hit the gap between two blocks. */
 const LOOK_MS = 100
 
-/** The key alone, as text. */
+/** Returns the text of a key file, which holds the key but no chain. */
 export async function keyFileOf(store: NodeStore, networkId: string): Promise<string> {
   return writeKeyFile(await storedIdentity(store), networkId, await store.promised())
 }
 
-/** @param passphrase over the key that is there, and so over the one that comes; null: in the open @returns `bad-key`; else who the agent is from the next start on */
+/**
+ * Replaces the store's key with the one in a key file.
+ * @param passphrase the passphrase of the current key, which is also applied to the new key; null
+ *   if the key is unencrypted
+ * @returns a `bad-key` failure, or the agent id in effect from the next start together with the old
+ *   key's file
+ */
 export async function replaceKey(
   store: NodeStore,
   text: string,
@@ -41,7 +50,11 @@ export async function replaceKey(
   return { ok: true, value: { agentId: agentIdText(identity), replaced } }
 }
 
-/** @param goesOn whether its node makes blocks final meanwhile: where its room stands still, nothing is gained by waiting */
+/**
+ * Exports the store as a node file, waiting for a gap between blocks if necessary.
+ * @param isFinalising whether the node is finalising blocks. If the room has stalled, waiting is
+ *   pointless.
+ */
 export async function exportFrom(store: NodeStore, withKey: boolean, passphrase: string | null, goesOn: () => boolean): Promise<Result<Uint8Array>> {
   const weak = withKey && passphrase !== null ? checkPassphrase(passphrase) : null
   if (weak !== null) return { ok: false, code: weak.code, message: weak.detail }
@@ -56,7 +69,7 @@ export async function exportFrom(store: NodeStore, withKey: boolean, passphrase:
   }
 }
 
-/** Out of a network that this browser was in before. */
+/** Exports the node of a network that this browser joined earlier. */
 export async function exportEarlier(networkId: string): Promise<Result<Uint8Array>> {
   const { store, slot } = await openSlotStore(networkId)
   try {
@@ -74,9 +87,11 @@ export async function readFile(bytes: Uint8Array, passphrase: string | null): Pr
 }
 
 /**
- * Into a store that no node runs on.
- * @param passphrase over the key that is there, and so over the one that comes; null: in the open
- * @param fresh the key of an empty store, when the file has none; null: a new one
+ * Imports a node file into a store. No node may be running on the store.
+ * @param passphrase the passphrase of the current key, which is also applied to the imported key;
+ *   null if the key is unencrypted
+ * @param fallbackIdentity the identity to use if neither the store nor the file has a key; null to
+ *   generate one
  */
 export async function keepIn(store: NodeStore, contents: NodeContents, passphrase: string | null, fresh: Identity | null = null): Promise<ImportedNode> {
   const protect = (key: Identity) => (passphrase === null ? null : sealed(key, passphrase))
@@ -85,10 +100,13 @@ export async function keepIn(store: NodeStore, contents: NodeContents, passphras
   return { networkId: contents.networkId, finalHeight: contents.final.height, agentId: agentIdText(identity), replaced: null }
 }
 
-/** Who is kept there now. */
+/** Returns the id of the agent whose key is in the store. */
 export const agentIn = async (store: NodeStore): Promise<string> => agentIdText(await storedIdentity(store))
 
-/** Into a free slot of the file's network: the agent that is kept there already, if any, stays unless the file brings a key. */
+/**
+ * Imports a node file into a free slot of its network. An agent already stored in that slot is kept
+ * unless the file contains a key.
+ */
 export async function keepInFreeSlot(contents: NodeContents): Promise<Result<ImportedNode>> {
   const { store, slot } = await openSlotStore(contents.networkId)
   try {

@@ -1,4 +1,7 @@
-/** `NodeApi` over one node of this worker. Listeners may come before the node does. */
+/**
+ * Implements `NodeApi` for the single node in this worker. Listeners may subscribe before the node
+ * has started.
+ */
 import type { AgentProgram } from '../agent/config/config'
 import { IMPORT_UNDONE } from '../bridge/api'
 import { fromHex } from '../core/bytes'
@@ -58,7 +61,7 @@ const LIGHT_SPACE: Failure = {
 
 const isInMemory = ({ place }: OpenedNode): boolean => place === null
 
-/** What `work` gives, and what it throws as a failure. */
+/** Runs `work` and converts anything that it throws into a failure result. */
 async function settled<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await work()
@@ -74,20 +77,23 @@ export class NodeService implements NodeApi {
   readonly #listeners = new Map<number, { listener: Listener; inner: number | null }>()
   #nextId = 1
   #steps = 0
-  /** What the key on the disk is under, since a key that is imported has to go under it, too; null: the key is in the open. */
+  /**
+   * The passphrase of the stored key, or null if the key is unencrypted. It is retained because an
+   * imported key must be encrypted with it too.
+   */
   #passphrase: string | null = null
   #socialWatched = false
 
   constructor(readonly rtcPort: Promise<MessagePort | null>) {}
 
-  // -------------------------------------------------------------------------------------------------------------- life
+  // ------------------------------------------------------------------------------------- Lifecycle
 
   async start(options: StartOptions): Promise<Started | LockedFailure> {
     if (this.#node !== null) return { ok: true, value: this.#node.runtime.status() }
     if (this.#starting) return { ok: false, code: 'starting', message: 'The node is starting already.' }
     this.#starting = true
     if (options.page.debug) enableLibp2pLogging(options.page.debug)
-    // Of a start that failed.
+    // Clear anything left over from a failed start.
     this.#keyed = undefined
     try {
       const tell = (sentence: string, keyed = this.#keyed) => {
@@ -113,7 +119,10 @@ export class NodeService implements NodeApi {
     for (const { listener } of this.#listeners.values()) void listener({ version: 0, slices: {}, events: [event], pulses: [], droppedPulses: 0 })
   }
 
-  /** The page hears of it as of anything that ends this worker: it shows why, and a button to begin anew. */
+  /**
+   * Stops the node and raises an uncaught error. The page treats it like any worker failure,
+   * showing the reason and a button to retry.
+   */
   #lost(): void {
     void this.stop()
     reportError(new Error('This tab no longer holds its agent: another tab took it over, or this site’s data was cleared. Try again to rejoin.'))
@@ -135,9 +144,12 @@ export class NodeService implements NodeApi {
     await runtime.submit({ kind: 'leave' })
   }
 
-  // --------------------------------------------------------------------------------------------------------- questions
+  // --------------------------------------------------------------------------------------- Queries
 
-  /** NOT_STARTED without a node; what goes wrong with its store is a failure, too. */
+  /**
+   * Runs `operation` on the node. Returns NOT_STARTED if there is no node, and converts exceptions
+   * such as store errors into failure results.
+   */
   async #ask<T>(question: (node: OpenedNode) => Promise<Result<T>>): Promise<Result<T>> {
     const node = this.#node
     return node === null ? NOT_STARTED : settled(() => question(node))
@@ -199,7 +211,8 @@ export class NodeService implements NodeApi {
   async classroom(ask: ClassAsk): Promise<Result<ClassAnswer>> {
     const keyed = this.#keyed
     if (!('say' in ask)) return this.#ask(async node => inClass(node, ask))
-    // Its words need no more than its key: who it is can be told while it starts.
+    // Signing needs only the key, so the node can identify itself to the class while it is still
+    // starting.
     return keyed === undefined ? NOT_STARTED : settled(async () => inWords(keyed, ask.say))
   }
 
@@ -207,7 +220,7 @@ export class NodeService implements NodeApi {
     this.#node?.runtime.cut(peerIds)
   }
 
-  // ----------------------------------------------------------------------------------------------------------- updates
+  // --------------------------------------------------------------------------------- Subscriptions
 
   async subscribe(listen: Listener): Promise<number> {
     const id = this.#nextId++
@@ -226,9 +239,9 @@ export class NodeService implements NodeApi {
     this.#node?.runtime.setVisible(visible)
   }
 
-  // ------------------------------------------------------------------------------------------- what only a full node has
+  // ----------------------------------------------------------------------- Features of a full node
 
-  /** Null without a node, and with a light one. */
+  /** The full node's runtime, or null if no node is running or it is a light node. */
   get #full(): NodeRuntime | null {
     const runtime = this.#node?.runtime
     return runtime !== undefined && 'agent' in runtime ? runtime : null
@@ -275,7 +288,7 @@ export class NodeService implements NodeApi {
     return this.#ofGallery(gallery => gallery.meme(id))
   }
 
-  // ------------------------------------------------------------------------------------------------------ key and files
+  // -------------------------------------------------------------------------------- Keys and files
 
   exportKey(): Promise<Result<string>> {
     return this.#ask(async node => ({ ok: true, value: await keyFileText(node) }))
@@ -325,7 +338,7 @@ export class NodeService implements NodeApi {
     })
   }
 
-  /** In the place of the node that runs: it halts. */
+  /** Halts the running node and imports the file into its store. */
   async #replace(node: OpenedNode, contents: NodeContents): Promise<Result<ImportedNode>> {
     const before = await keyFileText(node)
     const { agentId } = node.runtime
@@ -334,7 +347,8 @@ export class NodeService implements NodeApi {
       const imported = await keepIn(node.store, contents, this.#passphrase)
       return { ok: true, value: { ...imported, replaced: imported.agentId === agentId ? null : before } }
     } catch (error) {
-      // Its key may be there already, and then the old one is nowhere but here.
+      // The import may already have replaced the key. In that case `oldKeyFile` is the only copy of
+      // the old key and must be returned.
       const present = await agentIn(node.store).catch(() => agentId)
       const { networkId, final } = contents
       if (present !== agentId) return { ok: true, value: { networkId, finalHeight: final.height, agentId: present, replaced: before } }
@@ -355,8 +369,8 @@ export class NodeService implements NodeApi {
       await runtime.halt()
       await store.erase()
       await this.stop()
-      // Nobody else can use them, and they are the largest part of what is kept here.
-      // The agent is gone either way; plots that cannot be removed must not suggest otherwise.
+      // Delete the plots too, since only this key can use them and they take up most of the
+      // storage. Ignore failures, which would wrongly suggest that the agent was not erased.
       await removePlots(fromHex(publicKey)!).catch(() => undefined)
       return { ok: true, value: null }
     })

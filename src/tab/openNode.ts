@@ -1,4 +1,7 @@
-/** From a page's wish to a running node: which network, which disk, which identity. Each step is told while it runs. */
+/**
+ * Starts a tab's node from the page's options. Selects the network, the store and the identity, and
+ * reports progress at each step.
+ */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
 import { fromHex } from '../core/bytes'
@@ -36,32 +39,44 @@ import { closedIn, whatIsMissing } from './whatIsMissing'
 
 declare const __APP_VERSION__: string
 
-/** After this long without the genesis of a room, the page is told that nobody is there; the search goes on. */
+/**
+ * If a room's genesis has not arrived after this long, the user is told that no member is online.
+ * The search continues.
+ */
 const GENESIS_PATIENCE_MS = 20_000
 
-/** The disk of a node whose key is there, and its network: it can sign before it runs. */
+/**
+ * A store with an unlocked key, and its network id. This is enough to sign messages before the node
+ * is running.
+ */
 export interface Keyed {
   store: NodeStore
   networkId: string
 }
 
-/** A sentence about the step that is being taken. */
+/** Receives a user-facing description of the current start-up step. */
 type Tell = (sentence: string, keyed?: Keyed) => void
 
 export interface OpenedNode {
   runtime: NodeRuntime | LightRuntime
   store: NodeStore
   network: LateNetwork
-  /** Writes down what it hears; null until it is loaded, after the start. A light node hears no votes. */
+  /**
+   * Records the messages that the node receives. `log` is null until recording begins after the
+   * start, and stays null for a light node, which receives no votes.
+   */
   heard: { book: PastBook | null }
-  /** The slot that it holds; null: nothing is kept. */
+  /** The name of the identity slot that the node holds, or null if the store is in memory. */
   place: string | null
   release(): Promise<void>
 }
 
 export interface StartListener {
   tell: Tell
-  /** The start is held up by storage, until the next `tell`. */
+  /**
+   * Reports that storage is delaying the start. The warning applies until the next `onProgress`
+   * call.
+   */
   warn: (sentence: string) => void
   /** This tab has lost its identity slot, so the node must stop. */
   onLost: () => void
@@ -83,9 +98,10 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const read = async (): Promise<Disk> => {
     await openKey(store, options)
     if (options.afresh) await store.forgetChain()
-    // Whatever it finds, this node's own chain is still there.
+    // Errors are ignored, because the node can still start from its own chain.
     else if (options.networkId === null && slot?.slot === 0) await takeNewestHere(networkId, store, founder, tell).catch(() => undefined)
-    // In the same opening as the votes: the next one would compare with the mark and close them again.
+    // This must use the same store handle that will vote. Opening the store again would compare it
+    // with the watermark file and close the heights again.
     if (options.reopenHeights) await store.reopenHeights()
     return readDisk(store, networkId, options, missing, tell)
   }
@@ -97,7 +113,7 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const identity = await wait.for(store.identity(() => (isFirst ? founder : null) ?? freshIdentity(options.name)))
   if (slot?.slot === 0 && founder !== null) await wait.for(founderIsKept()).catch(() => undefined)
   tell(`This tab is ${identity.name}. Linking to peers…`, { store, networkId })
-  // Whoever sent the page is reached without a question.
+  // The host that served the page can be reached without the local network permission.
   const isElsewhere = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
   const permission = isElsewhere ? await missingPermission(options.page.origin, options.relays, navigator.permissions) : null
   if (permission !== null) {
@@ -107,7 +123,8 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   const network = new LateNetwork(
     await networkOf(identity, networkId, { ...options, transports: usable }, rtcPort, reason => void missing.push(closedIn(reason)))
   )
-  // Links come up while the chain is read; a network that cannot start says so when the node starts it.
+  // Start connecting while the chain loads. If this fails, the error surfaces again when the node
+  // starts the network.
   network.open().catch(() => undefined)
   const body = genesis ?? kept.stored?.genesis ?? (await genesisFrom(network, networkId, tell))
   if (slot !== null) await wait.for(rememberNetwork(networkId, body, Date.now())).catch(() => undefined)
@@ -145,7 +162,10 @@ interface Disk {
   checkpoint: Checkpoint | undefined
 }
 
-/** @throws StartFailure when this tab's own chain has another block at the checkpoint */
+/**
+ * Loads the stored chain and the trusted checkpoint, if one was given.
+ * @throws StartFailure if the stored chain has a different block at the checkpoint's height
+ */
 async function readDisk(store: NodeStore, networkId: string, options: StartOptions, missing: Missing[], tell: Tell): Promise<Disk> {
   const kept = await keptChain(store, text => {
     tell(text)
@@ -157,7 +177,7 @@ async function readDisk(store: NodeStore, networkId: string, options: StartOptio
   return { kept, checkpoint: found.value }
 }
 
-/** Its node; null where a room has no authority. */
+/** Returns the peer id of the room's authority, or null if the room has none. */
 function authorityOf(genesis: Uint8Array): string | null {
   const decoded = decodeGenesis(genesis)
   return decoded.ok && !isNobody(decoded.value.authority) ? peerIdOfPublicKey(decoded.value.authority) : null
@@ -183,7 +203,7 @@ function networkOf(
   })
 }
 
-/** A room link names a network by its hash only: a peer has the rest. */
+/** Fetches the genesis from a peer, because a room link contains only its hash. */
 async function genesisFrom(network: LateNetwork, networkId: string, tell: Tell): Promise<Uint8Array> {
   const nobody = 'Nobody who knows this room is here yet. Waiting for its first member; check the link if you expected somebody.'
   const patience = setTimeout(() => tell(nobody), GENESIS_PATIENCE_MS)

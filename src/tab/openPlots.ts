@@ -1,4 +1,4 @@
-/** The plots' thread of a tab. */
+/** Starts the worker that manages a tab's plots. */
 import { wrap } from 'comlink'
 import { TrustedWorker as Worker } from '../bridge/trustedWorker'
 import { PLOT_BYTES } from '../core/limits'
@@ -8,7 +8,7 @@ import { hasPlots } from '../platform/browser/plotFolder'
 
 export { removePlots } from '../platform/browser/plotFolder'
 
-/** @param kept only if this agent has plots here */
+/** @param onlyIfStored if true, returns null unless this agent already has plots in this browser */
 export async function openPlots(owner: Uint8Array, kept: boolean): Promise<OpenedPlots | null> {
   if (kept && !(await hasPlots(owner))) return null
   const worker = new Worker(new URL('../../workers/plot.worker.ts', import.meta.url), { type: 'module', name: 'quorumble plots' })

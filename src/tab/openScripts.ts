@@ -1,4 +1,7 @@
-/** The sandbox of a tab: a worker of the node's worker, so that neither waits for the page. */
+/**
+ * Creates a tab's script sandbox. The node's worker spawns the sandbox worker itself, so neither
+ * depends on the page's main thread.
+ */
 import { TrustedWorker as Worker } from '../bridge/trustedWorker'
 import type { ScriptRunner } from '../node/ports'
 import { ScriptHost } from '../platform/sandbox/scriptHost'

@@ -24,7 +24,10 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** Starts and stops like a node. @returns the name of the agent and where it was kept */
+/**
+ * Opens and closes the store as a node would.
+ * @returns the agent's name and its slot
+ */
 async function visit(nameIfNew: string, temporary = false) {
   const { store, slot } = await openStore(network, missing, { temporary })
   const { name } = await store.identity(() => freshIdentity(nameIfNew))
@@ -48,7 +51,7 @@ describe('the store of a starting node', () => {
     ['UnknownError', 'unavailable'],
     ['VersionError', 'unavailable'],
     ['AbortError', 'closed']
-  ])('fails on %s and has the same agent at the next attempt', async (name, code) => {
+  ])('fails on %s and keeps the same agent for the next attempt', async (name, code) => {
     await visit('Ada')
     const failing = failOpening('quorumble/', new DOMException('failed', name))
     await expect(visit('Bob')).rejects.toMatchObject({ code })
@@ -59,19 +62,19 @@ describe('the store of a starting node', () => {
   it.each([
     ['Firefox', new DOMException('The operation is insecure.', 'SecurityError')],
     ['Chromium', new DOMException('The user denied permission to access the database.', 'UnknownError')]
-  ])('is in memory, and says so, where %s blocks site data', async (_, error) => {
+  ])('falls back to memory and reports this when %s blocks site data', async (_, error) => {
     failOpening('', error)
     expect(await visit('Ada')).toEqual({ name: 'Ada', slot: 'memory' })
     expect(missing).toMatchObject([{ effect: expect.stringContaining('does not let this site store data') }])
   })
 
-  it('leaves the stored agent alone when a temporary one is asked for', async () => {
+  it('leaves the stored agent untouched when a temporary agent is requested', async () => {
     await visit('Ada')
     expect(await visit('Bob', true)).toEqual({ name: 'Bob', slot: 'memory' })
     expect(await visit('Cy')).toEqual({ name: 'Ada', slot: 0 })
   })
 
-  it('names a full disk as the cause when the database cannot be created', async () => {
+  it('reports a full disk as the cause when the database cannot be created', async () => {
     const create = IDBDatabase.prototype.createObjectStore
     vi.spyOn(IDBDatabase.prototype, 'createObjectStore').mockImplementation(function (this: IDBDatabase, ...args) {
       if (args[0] === 'chunks') throw new DOMException('no room', 'QuotaExceededError')
@@ -98,7 +101,7 @@ describe('the store of a starting node', () => {
   })
 })
 
-it('does not found a second network when the stored one cannot be read', async () => {
+it('does not create a second network when the stored one cannot be read', async () => {
   const options = { name: null } as StartOptions
   const { networkId } = await foundNetwork(options, missing)
   const failing = failOpening('', new DOMException('failed', 'UnknownError'))
@@ -107,7 +110,7 @@ it('does not found a second network when the stored one cannot be read', async (
   expect((await foundNetwork(options, missing)).networkId).toBe(networkId)
 })
 
-it('uses only the server where BroadcastChannel is refused, and fails with the cause if there is none', () => {
+it('uses only the server when BroadcastChannel is unavailable, and fails with the cause if there is no server', () => {
   vi.stubGlobal('BroadcastChannel', undefined)
   const options = { transports: { tab: true, webrtc: true, relay: true }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] } as StartOptions
   expect(usableTransports(options, missing)).toEqual({ tab: false, webrtc: true, relay: true })

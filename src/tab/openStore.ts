@@ -1,4 +1,7 @@
-/** The store of a tab's node: an identity slot with its database, or memory. */
+/**
+ * Opens the store of a tab's node, which is either the database of an identity slot or an in-memory
+ * store.
+ */
 import type { StartOptions } from '../bridge/api'
 import type { Missing } from '../bridge/views'
 import { unlockStore } from '../node/disk/keyLock'
@@ -41,7 +44,7 @@ export async function openSlotStore(networkId: string, request?: SlotRequest): P
 /**
  * Uses memory only if the user asked for it or the browser stores nothing for this site. After any
  * other failure a stored identity may exist, and a new one must not take its place.
- * @param missing receives the explanation if the store is in memory
+ * @param limitations receives the explanation if the store is in memory
  * @returns a null `slot` for a store in memory
  * @throws StoreError
  */
@@ -59,7 +62,11 @@ export async function openStore(
   return { store: new MemoryStore(), slot: null }
 }
 
-/** Makes a store usable whose key is under a passphrase. @throws LockedKey */
+/**
+ * Unlocks a store whose key is protected by a passphrase, or erases the store if the user chose to
+ * forget that key.
+ * @throws LockedKeyError
+ */
 export async function openKey(store: NodeStore, { passphrase, forget }: StartOptions): Promise<void> {
   const sealed = await store.sealedKey()
   if (sealed === null) return

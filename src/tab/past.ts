@@ -1,4 +1,7 @@
-/** What a tab's node has heard of its room. The first call starts the recording. */
+/**
+ * Provides the history of the messages that a tab's node has received. The first call starts the
+ * recording.
+ */
 import type { Failure, Result } from '../bridge/api'
 import type { RoomPast } from '../bridge/past'
 import { fromHex } from '../core/bytes'

@@ -1,13 +1,13 @@
-/** Further threads like the plots' own, for a tab whose person gives them. */
+/** Spawns additional plot workers when the user allows the tab to use more threads. */
 import { wrap } from 'comlink'
 import { TrustedWorker as Worker } from '../bridge/trustedWorker'
 import type { Helper, PlotThread } from '../node/plots/plotService'
 
-/** Call in the worker that is to be helped. */
+/** Starts another instance of the current worker script. Must be called from the plot worker. */
 export function anotherLikeThis(): Helper {
   const worker = new Worker(new URL(self.location.href), { type: 'module', name: 'quorumble pages' })
   const failed = new Promise<never>((_, reject) => worker.addEventListener('error', () => reject(new Error('The thread has ended.')), { once: true }))
-  // Nobody may be waiting when it fails.
+  // Avoid an unhandled rejection if the worker fails while no call is pending.
   failed.catch(() => undefined)
   const { pages, look } = wrap<PlotThread>(worker)
   return {

@@ -1,4 +1,7 @@
-/** `ProofApi`: checks proof files. Pure code and this browser's signature check; no node, no network. */
+/**
+ * Implements `ProofApi`, which verifies proof files. It needs only the browser's signature
+ * verifier, not a node or a network.
+ */
 import type { ProofApi, Result } from '../bridge/api'
 import type { ProofReport } from '../core/proof/check'
 import { checkProof, signatureChecks } from '../core/proof/check'
@@ -17,7 +20,7 @@ const SENTENCES: Record<string, string> = {
 export class ProofChecker implements ProofApi {
   readonly #cache = new VerificationCache()
 
-  /** @param fast the platform's verifier; null where it has none */
+  /** @param fast the platform's fast verifier, or null if it has none */
   constructor(readonly fast: Promise<AsyncFastVerifier | null>) {}
 
   async check(text: string): Promise<Result<ProofReport>> {

@@ -1,4 +1,7 @@
-/** The page's session over a real node service, without a worker between them. */
+/**
+ * Tests restoring a node through the page's session and a real `NodeService`, with no worker in
+ * between.
+ */
 import 'fake-indexeddb/auto'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { patience } from '../../scripts/lib/pace.mjs'

@@ -2,7 +2,7 @@ import { StoreError } from '../node/ports'
 import type { Failure } from '../bridge/api'
 import { messageOf } from '../bridge/failure'
 
-/** A start that cannot go on, with cause and action. */
+/** An error that aborts the node's start. The message gives the cause and what the user can do. */
 export class StartFailure extends Error {
   constructor(
     readonly code: string,
@@ -12,11 +12,15 @@ export class StartFailure extends Error {
   }
 }
 
-/** The room has rules that this program does not know: nothing but a newer one helps. */
+/**
+ * The room uses rules that this version does not support, so the user must load a newer version.
+ */
 export const outdated = (): StartFailure =>
   new StartFailure('outdated', 'This page is older than the rules of the room. Reload it to get the newest one; your key, your chain and your drafts stay.')
 
-/** A start that met a key under a passphrase and could not open it. */
+/**
+ * The start failed because the stored key is protected by a passphrase and could not be unlocked.
+ */
 export class LockedKey extends StartFailure {
   constructor(
     code: string,
@@ -27,7 +31,10 @@ export class LockedKey extends StartFailure {
   }
 }
 
-/** What was thrown as an answer: with its code where it was expected. */
+/**
+ * Converts a thrown value into a failure result. Expected errors keep their code, and all others
+ * get 'unexpected'.
+ */
 export function failureOf(error: unknown): Failure {
   const code = error instanceof StartFailure || error instanceof StoreError ? error.code : 'unexpected'
   return { ok: false, code, message: messageOf(error) }

@@ -12,7 +12,7 @@ export class StorageWait {
   #timer: ReturnType<typeof setTimeout> | undefined
   #hasWarned = false
 
-  /** @param tell reports that a wait which caused a warning is over */
+  /** @param onProgress reports that a wait which caused a warning is over */
   constructor(
     private readonly warn: (sentence: string) => void,
     private readonly tell: (sentence: string) => void
@@ -27,7 +27,10 @@ export class StorageWait {
     return result
   }
 
-  /** The current step is known to wait for another tab, not for the database. */
+  /**
+   * Warns immediately that the current step is waiting for another tab rather than for the
+   * database.
+   */
   blameTab(): void {
     clearTimeout(this.#timer)
     this.#explain(WAITING_FOR_TAB)

@@ -6,8 +6,9 @@ import { StartFailure } from './startFailure'
 const REMEDY = 'Allow cookies and site data for this address, then reload.'
 
 /**
- * The requested transports, without links between tabs if the browser refuses BroadcastChannel.
- * @param missing receives the explanation
+ * Returns the requested transports, without links between tabs if the browser blocks
+ * BroadcastChannel.
+ * @param limitations receives the explanation
  * @throws StartFailure if that leaves no transport
  */
 export function usableTransports({ transports, relays }: StartOptions, missing: Missing[]): StartOptions['transports'] {

@@ -4,7 +4,7 @@ import { whatIsMissing } from './whatIsMissing'
 const adviceFor = (hasWebRtc, webrtc) =>
   whatIsMissing({ page: { secureContext: true, hasWebRtc }, transports: { webrtc }, relays: ['/ip4/127.0.0.1/tcp/1/ws'] }).map(({ remedy }) => remedy)
 
-it('points to the page’s WebRTC switch only in a browser that has WebRTC', () => {
+it('suggests the page’s WebRTC switch only if the browser supports WebRTC', () => {
   expect(adviceFor(true, true)).toEqual([])
   expect(adviceFor(true, false)).toEqual([expect.stringContaining('Switch WebRTC on below')])
   for (const switchedOn of [true, false]) expect(adviceFor(false, switchedOn)).toEqual([expect.stringContaining('browser’s settings')])

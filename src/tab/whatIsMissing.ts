@@ -2,7 +2,10 @@ import type { StartOptions } from '../bridge/api'
 import { messageOf } from '../bridge/failure'
 import type { Missing } from '../bridge/views'
 
-/** What a node in this page cannot have from the start, with what it costs and what helps. */
+/**
+ * Lists the capabilities that a node on this page lacks at start-up, each with its effect and a
+ * remedy.
+ */
 export function whatIsMissing(options: StartOptions): Missing[] {
   const missing: Missing[] = []
   if (!options.page.secureContext) {
@@ -29,7 +32,7 @@ export function whatIsMissing(options: StartOptions): Missing[] {
   return missing
 }
 
-/** The way to the server and to other devices did not open. */
+/** The limitation to report when the network to the server and other devices fails to start. */
 export const closedIn = (reason: unknown): Missing => ({
   what: 'Other devices',
   effect: `Only tabs of this browser are reached: the way to others did not open (${messageOf(reason)}).`,

@@ -1,4 +1,4 @@
-/** The same Chromium as in the other end-to-end tests, through Playwright. */
+/** Drives Chromium through Playwright, using the same build as the other end-to-end tests. */
 import { chromium } from 'playwright-core'
 import { launchOptions } from '../../support/chromium'
 import { patience } from '../../support/wait'

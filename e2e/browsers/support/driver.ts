@@ -1,9 +1,11 @@
-/** What the suite needs from a browser, whichever protocol controls it. */
+/**
+ * The interface that the suites use to control a browser, independent of the automation protocol.
+ */
 
 export const ENGINES = ['Chromium', 'Firefox', 'WebKit'] as const
 export type Engine = (typeof ENGINES)[number]
 
-/** For a launch or a single command, on a quiet machine. */
+/** Timeout for a browser launch or a single command, on an idle machine. */
 export const COMMAND_MS = 60_000
 
 export interface Size {

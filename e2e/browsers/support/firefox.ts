@@ -1,4 +1,7 @@
-/** The system's Firefox over WebDriver BiDi, through Puppeteer. Playwright needs a patched build. */
+/**
+ * Drives the system's Firefox with Puppeteer over WebDriver BiDi. Playwright would need a patched
+ * build.
+ */
 import { launch } from 'puppeteer-core'
 import { browserProgram } from '../../../scripts/lib/browsers.mjs'
 import { patience } from '../../support/wait'
@@ -22,7 +25,7 @@ export async function launchFirefox(proxyPort: number): Promise<Driver> {
       'network.dns.disabled': true,
       'network.trr.mode': 5,
       'network.manage-offline-status': false,
-      // As in Chromium: no mDNS multicast.
+      // Disable mDNS multicast, as in Chromium.
       'media.peerconnection.ice.obfuscate_host_addresses': false,
       // Headless Firefox reports no pointer at all; 6 is a mouse (fine, and able to hover).
       'ui.primaryPointerCapabilities': 6,

@@ -1,4 +1,4 @@
-/** Layout rules that hold on every screen, whatever its content. */
+/** Checks the layout rules that apply to every screen. */
 import type { Tab } from './tab'
 
 /** Waits until the fonts have loaded and the page keeps its size for a few frames. */

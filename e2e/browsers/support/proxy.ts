@@ -1,8 +1,8 @@
 /**
- * A SOCKS5 proxy that leads to one server on this machine and nowhere else.
+ * A SOCKS5 proxy that forwards only to one test server on this machine.
  *
  * It gives every engine a host name that is not a secure context (WebKit has no option to map
- * names), and it refuses whatever a browser would fetch on its own account, such as updates.
+ * names), and it rejects the browser's own background requests, such as update checks.
  */
 import { once } from 'node:events'
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net'

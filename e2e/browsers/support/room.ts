@@ -1,4 +1,4 @@
-/** A server and one tab per engine, shared by the tests of a `describe` block. */
+/** Sets up a server and one tab per engine, shared by the tests of a `describe` block. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll } from 'vitest'
@@ -9,7 +9,10 @@ import type { Engine } from './driver'
 import { startProxy, type Proxy } from './proxy'
 import { Tab } from './tab'
 
-/** Block interval on a quiet and on a busy machine, where voters cannot keep up with fast blocks. */
+/**
+ * The range of block intervals. A busy machine gets a longer one, so that the validators can keep
+ * up.
+ */
 const INTERVAL_MS = { min: 2000, max: 5000 }
 
 export interface Room {

@@ -1,4 +1,4 @@
-/** Screenshots and contact sheets for `npm run test:browsers -- --screenshots`. */
+/** Takes screenshots and builds contact sheets for `npm run test:browsers -- --screenshots`. */
 import { execFile } from 'node:child_process'
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ import type { Tab } from './tab'
 
 /** A long screen is captured one viewport at a time, up to this many. */
 const MAX_PAGES = 3
-/** Screenshots on one sheet. */
+/** The number of screenshots on one contact sheet. */
 const CELLS = 12
 /** A sheet has one column per engine. Phone screenshots are narrow, so two sets share a row. */
 const SHEETS = {

@@ -1,4 +1,4 @@
-/** The page in one browser engine, operated as a user or through its public console API. */
+/** Operates the page in one browser engine, through user input or the public console API. */
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { NodeStatus } from '../../support/node'
@@ -9,9 +9,9 @@ import { launchFirefox } from './firefox'
 import { launchWebKit } from './webkit'
 
 const LAUNCHERS = { Chromium: launchChromium, Firefox: launchFirefox, WebKit: launchWebKit }
-/** For something to appear on the page, on a quiet machine. */
+/** Timeout for something to appear on the page, on an idle machine. */
 const APPEAR_MS = 30_000
-/** For a tab that may be frozen to describe itself after a failure. */
+/** Timeout for collecting diagnostics after a failure, since the tab may be frozen. */
 const DUMP_MS = 15_000
 
 type Status = NodeStatus & { publicKey: string }
@@ -26,7 +26,8 @@ declare global {
 function collectErrors(): void {
   window.uncaught = []
   addEventListener('error', ({ message }) => {
-    // Not an exception: a notice that a size change is reported one frame later, as virtual lists cause.
+    // This harmless notice means that a size change is reported one frame late. Virtual lists cause
+    // it.
     if (!message.startsWith('ResizeObserver loop')) window.uncaught.push(message)
   })
   addEventListener('unhandledrejection', ({ reason }) => window.uncaught.push(String(reason)))
@@ -56,7 +57,9 @@ export class Tab {
     return new Tab(engine, await LAUNCHERS[engine](proxyPort))
   }
 
-  /** Calls `task` in the page. It cannot use outer variables; arguments and result travel as JSON. */
+  /**
+   * Calls `task` in the page. It cannot use outer variables; arguments and result travel as JSON.
+   */
   async run<A extends unknown[], R>(task: (...args: A) => R, ...args: A): Promise<Awaited<R>> {
     const call = `Promise.resolve().then(() => (${String(task)})(...${JSON.stringify(args)}))`
     const answer = await this.driver.evaluate(`${call}.then(value => ({ value }), error => ({ error: String(error) })).then(JSON.stringify)`)
@@ -105,7 +108,7 @@ export class Tab {
     await this.driver.click(...centre!)
   }
 
-  /** Waits until the tab is a node. */
+  /** Waits until the tab runs a node, and returns its status. */
   status(): Promise<Status> {
     return this.until('a running node', async () => {
       const status = (await window.quorumble!.status()) as Status | null
@@ -113,7 +116,9 @@ export class Tab {
     })
   }
 
-  /** Uncaught errors and security policy violations since the last call or page load. */
+  /**
+   * Returns the uncaught errors and security policy violations since the last call or page load.
+   */
   errors(): Promise<string[]> {
     return this.run(() => window.uncaught.splice(0))
   }

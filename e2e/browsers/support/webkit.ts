@@ -1,4 +1,4 @@
-/** WebKitGTK's MiniBrowser on a virtual X display, through WebKitWebDriver and Selenium. */
+/** Drives WebKitGTK's MiniBrowser on a virtual X display, through WebKitWebDriver and Selenium. */
 import { execFile, spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -41,7 +41,10 @@ async function resize(session: WebDriver, wanted: Size): Promise<void> {
   await waitFor(`a viewport of ${wanted.width} × ${wanted.height}`, adjust, size => size.width === wanted.width && size.height === wanted.height, COMMAND_MS)
 }
 
-/** Captures the X display: WebDriver's own screenshot may never return on a page that is still. */
+/**
+ * Captures the X display, because WebDriver's own screenshot command may hang on a page that is not
+ * repainting.
+ */
 async function screenshot(session: WebDriver, display: string, file: string): Promise<void> {
   const [outer, inner] = [await command<Size & { x: number; y: number }>(session.manage().window().getRect()), await viewportOf(session)]
   const height = Math.ceil(inner.height * ZOOM)
@@ -54,7 +57,7 @@ async function screenshot(session: WebDriver, display: string, file: string): Pr
 
 export async function launchWebKit(proxyPort: number): Promise<Driver> {
   const home = await mkdtemp(join(tmpdir(), 'quorumble-webkit-'))
-  // They stay in this process group, so an interrupted run ends them too.
+  // The children stay in this process group, so interrupting the run stops them too.
   const children: ChildProcess[] = []
   const cleanUp = async () => {
     // MiniBrowser exits when its display does.

@@ -1,4 +1,7 @@
-/** The catalogue, put together: names, numbers, caps, types and sizes from the tables and schemas that the code runs on, sentences from meanings.ts, bytes from examples.ts. */
+/**
+ * Assembles the message catalogue. Names, ids, limits, types and sizes come from the production
+ * tables and schemas, descriptions from meanings.ts, and example bytes from examples.ts.
+ */
 import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueGroup } from '../../../src/bridge/catalogue'
 import { toHex } from '../../../src/core/bytes'
@@ -16,11 +19,11 @@ import type { Names, Titles } from './layout'
 import { MESSAGES_MEAN, RECORDS_MEAN, TRANSACTIONS_MEAN } from './meanings'
 import type { RecordName, TransactionName } from './meanings'
 
-/** Stretches of an example that are shown: a screen or two; a range of blocks would go on for ever. */
+/** Limits an example to a screen or two. A range of blocks would otherwise be far too long. */
 const SHOWN_SPANS = 64
-/** Bytes of one stretch that are shown: a signature whole. */
+/** The number of bytes shown per span, which is enough for a whole signature. */
 const SHOWN_BYTES = 64
-/** Messages of these numbers and above are requests, and replies (wire.ts). */
+/** The first message ids of requests and of replies (see wire.ts). */
 const FIRST_REQUEST = 32
 const FIRST_REPLY = 64
 
@@ -28,14 +31,14 @@ type Sized = Schema<unknown> & { readonly minSize: number; readonly maxSize: num
 
 const keysOf = <K extends string>(table: Readonly<Record<K, unknown>>) => Object.keys(table) as K[]
 const titleOf = (name: MessageName): string => name[0]!.toUpperCase() + name.slice(1)
-/** A message whose value stands inside others as well: it is its own entry there. */
+/** Gossip messages also appear as fields of other messages, where they link to their own entry. */
 const standsAlone = (name: MessageName): boolean => MESSAGES[name].id < FIRST_REQUEST
 
 export const MESSAGE_NAMES = keysOf(MESSAGES)
 export const TRANSACTION_NAMES = keysOf(TRANSACTIONS_MEAN)
 export const RECORD_NAMES = keysOf(RECORDS_MEAN)
 
-/** Types that have a name of their own, and the entries that explain them. */
+/** The named types, each with its display name and the entry that describes it. */
 const named: [schema: unknown, title: string, entry: string][] = [
   ...RECORD_NAMES.map((name): [unknown, string, string] => [RECORDS_MEAN[name].schema, name, name]),
   ...MESSAGE_NAMES.filter(standsAlone).map((name): [unknown, string, string] => [MESSAGES[name].schema, titleOf(name), name])
@@ -53,7 +56,9 @@ function exampleOf(schema: Schema<unknown>, value: unknown): CatalogueEntry['exa
   }
 }
 
-/** What the schema itself says. */
+/**
+ * Returns the parts of an entry that derive from its schema: sizes, fields and the encoded example.
+ */
 const shapeOf = (schema: unknown, value: unknown) => {
   const { minSize, maxSize } = schema as Sized
   return { min: minSize, max: maxSize, fields: fieldsOf(schema, NAMES, TITLES), example: exampleOf(schema as Sized, value) }
@@ -70,7 +75,7 @@ function messageEntry(name: MessageName, examples: Examples): CatalogueEntry {
   return { name, group: groupOf(name), number: id, topic, ...MESSAGES_MEAN[name], cap: maxBytes, ...shapeOf(schema, examples.messages[name]) }
 }
 
-/** Payloads by kind, from the table of rules. */
+/** The payload schema of each transaction kind. */
 const PAYLOADS = new Map(transactionKinds().map(({ kind, payload }) => [kind, payload]))
 
 function transactionEntry(name: TransactionName, examples: Examples): CatalogueEntry {
@@ -87,7 +92,10 @@ function recordEntry(name: RecordName, examples: Examples): CatalogueEntry {
   return { name, group, number: null, topic: null, what, who, rules, cap: null, ...shapeOf(schema, examples.records[name]) }
 }
 
-/** In the order of the groups; within one as the code has them. */
+/**
+ * Builds the catalogue. Entries are ordered by group, and within a group by their order in the
+ * source.
+ */
 export function makeCatalogue(examples: Examples): Catalogue {
   const entries = [
     ...MESSAGE_NAMES.map(name => messageEntry(name, examples)),

@@ -1,6 +1,7 @@
 /**
- * One real value of everything in the catalogue. Two small rooms are played by the real rules: each transaction is accepted by the state that it is shown to, each signature is one, and
- * keys come from their numbers, so that every machine has the same bytes.
+ * Builds a real example of every catalogue entry by running small rooms under the production rules.
+ * Every transaction is valid in its state and every signature is real. Keys are derived from fixed
+ * indices, so the bytes are the same on every machine.
  */
 import { makeStateHeader } from '../../../src/core/light/stateHeader'
 import { compareBytes, fromHex, utf8 } from '../../../src/core/bytes'
@@ -79,7 +80,7 @@ import type { RecordName, TransactionName } from './meanings'
 
 export interface Examples {
   readonly networkIds: readonly Uint8Array[]
-  /** The rules of the chain that the messages are about. */
+  /** The rules of the chain that the example messages belong to. */
   readonly rules: ChainRules
   readonly messages: { readonly [N in MessageName]: MessageOf<N>['value'] }
   readonly transactions: Readonly<Record<TransactionName, Transaction>>
@@ -88,7 +89,7 @@ export interface Examples {
 
 const NEWCOMER = 20
 const RECIPE = 'the old man and the chain'
-/** Long after everybody has left. */
+/** A height late enough that an agent who left at the start may withdraw its deposit. */
 const LATE = 300
 const EMPTY = new Uint8Array(0)
 const NOBODY = new Uint8Array(32)
@@ -98,7 +99,7 @@ function must<T>(result: Result<T>): T {
   return result.value
 }
 
-/** Into the next block, if the state takes it. */
+/** Asserts that the transaction is valid and includes it in a new block. */
 function accept(room: Room, transaction: Transaction): Transaction {
   const refusal = room.refusal(transaction)
   assert(refusal === null, `an example is a transaction that the rules accept: ${refusal}`)
@@ -112,7 +113,7 @@ const newestAlliance = (room: Room): Uint8Array => room.state.view.social.allian
 
 type GovernmentName = 'invite' | 'configure' | 'reanchor' | 'upgrade' | 'shares'
 
-/** A life in a room of six: everything that an agent can do without being its authority. */
+/** Creates, in a room of six, one example of each transaction that needs no authority. */
 function lifeOf(room: Room): Omit<Record<TransactionName, Transaction>, GovernmentName> {
   const { networkId } = room.network
   const newcomer = signerAt(NEWCOMER)
@@ -147,7 +148,7 @@ function lifeOf(room: Room): Omit<Record<TransactionName, Transaction>, Governme
   }
 }
 
-/** Number 5 says two things with one nonce. */
+/** Makes agent 5 sign two different transactions with the same nonce. */
 function divergence(room: Room): DivergentEvidence {
   const pair = [1n, 2n].map(amount => compose.transfer(room.network.networkId, room.signers[5]!, 0, room.key(0), amount))
   const [first, second] = pair.sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
@@ -171,7 +172,9 @@ function offences(room: Room): Pick<Record<TransactionName, Transaction>, 'evide
   return { evidence, voteEvidence }
 }
 
-/** What only the authority of a room may do, and what is possible after an upgrade. */
+/**
+ * Creates the transactions that only the authority may send, and those that need upgraded rules.
+ */
 function governmentOf(): { room: Room; transactions: Pick<Record<TransactionName, Transaction>, GovernmentName> } {
   const plots = [plotOf(signerAt(1).publicKey, 1, 256, 0, PAGE_FUNCTION)]
   const room = new Room(4, { authority: signerAt(0).publicKey, membership: MEMBERSHIP_INVITED, schemaVersion: RULES_VERSION - 1, plots })
@@ -182,13 +185,13 @@ function governmentOf(): { room: Room; transactions: Pick<Record<TransactionName
   const validators = [0, 1].map(who => ({ publicKey: room.key(who), weight: 1 }))
   const reanchor = accept(room, room.sign(0, TX_REANCHOR, ReanchorPayload, { height, hash: hashBytes, validators }))
   const upgrade = accept(room, room.sign(0, TX_UPGRADE, UpgradePayload, { version: RULES_VERSION }))
-  // Nobody has shown anything yet, so every page will do.
+  // No shares have been submitted yet, so any page meets the target.
   const pages = [3, 14].map(page => ({ plot: 0, page }))
   const shares = accept(room, room.sign(1, TX_SHARES, SharesPayload, { height: room.next + 1, seed: room.state.chain.seed.slice(0, 8), shares: pages }))
   return { room, transactions: { invite, configure, reanchor, upgrade, shares } }
 }
 
-/** A chain of two blocks by four founders, and every message about it. */
+/** Builds a chain of two blocks with four founders, and one example of every message about it. */
 function trafficOf(): { messages: Examples['messages']; records: Partial<Record<RecordName, unknown>>; room: Room } {
   const room = new Room(4)
   const { network } = room
@@ -279,7 +282,9 @@ function trafficOf(): { messages: Examples['messages']; records: Partial<Record<
   }
 }
 
-/** An agent's word about its record after block 1, and what was there. */
+/**
+ * Creates an agent's false claim about its record after block 1, with a proof of the real record.
+ */
 function falseWord(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'InconsistentEvidence'> {
   const room = new Room(4).mine()
   const place = room.place(3)
@@ -290,7 +295,7 @@ function falseWord(): Pick<Record<RecordName, unknown>, 'RecordClaim' | 'Inconsi
   return { RecordClaim: claim, InconsistentEvidence: { claim, place, record, branch } }
 }
 
-/** One member in two alliances that both exclude the other. */
+/** Creates evidence that one agent belongs to two exclusive alliances. */
 function clash(): ClashEvidence {
   const room = new Room(5)
   const terms = { ...TERMS, exclusive: 1 }

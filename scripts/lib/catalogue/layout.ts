@@ -1,4 +1,7 @@
-/** What a schema says of itself: its fields in order, and which bytes of an encoded value are which field. */
+/**
+ * Inspects SSZ schemas to list their fields and to map the bytes of an encoded value to those
+ * fields.
+ */
 import type { CatalogueField } from '../../../src/bridge/catalogue'
 import {
   ByteListType,
@@ -11,7 +14,7 @@ import {
   UintNumberType
 } from '../../../src/core/ssz'
 
-/** The part of an SSZ type that sizes are read from. */
+/** The size properties of an SSZ type. */
 interface Sized {
   readonly fixedSize: number | null
   readonly minSize: number
@@ -20,20 +23,26 @@ interface Sized {
 type Container = Sized & { readonly fields: Readonly<Record<string, unknown>> }
 type List = Sized & { readonly elementType: unknown; readonly limit: number }
 
-/** Bytes of an offset, and of the first of them in a list: it says where the first element begins. */
+/**
+ * The size of an SSZ offset. In a list of variable-size elements, the first offset also gives the
+ * element count.
+ */
 const OFFSET_BYTES = 4
 export const OFFSET = 'offset'
 const RECORD = 'record'
 
-/** From a schema to the entry that explains it. */
+/** Maps a schema to the name of the catalogue entry that describes it. */
 export type Names = ReadonlyMap<unknown, string>
-/** How a type is called: an entry, by another name than its own. */
+/** Maps a schema to its display name, which can differ from the name of its entry. */
 export type Titles = ReadonlyMap<unknown, string>
 
 export const isContainer = (schema: unknown): schema is Container => schema instanceof ContainerType || schema instanceof ContainerNodeStructType
 const isList = (schema: unknown): schema is List => schema instanceof ListBasicType || schema instanceof ListCompositeType
 
-/** @throws TypeError for a kind of schema that nothing here uses: whoever begins to use one teaches it to this file */
+/**
+ * @throws TypeError for an SSZ type that the protocol does not use yet and that must be added here
+ *   first
+ */
 function typeName(schema: unknown, titles: Titles): string {
   const title = titles.get(schema)
   if (title !== undefined) return title
@@ -46,7 +55,7 @@ function typeName(schema: unknown, titles: Titles): string {
   throw new TypeError('a kind of schema that the catalogue does not know')
 }
 
-/** Through lists, to what they are lists of. */
+/** Returns the innermost element type of a list, or the schema itself if it is not a list. */
 const elementOf = (schema: unknown): unknown => (isList(schema) ? elementOf(schema.elementType) : schema)
 
 export function fieldsOf(schema: unknown, names: Names, titles: Titles, depth = 0): CatalogueField[] {
@@ -59,7 +68,7 @@ export function fieldsOf(schema: unknown, names: Names, titles: Titles, depth = 
   })
 }
 
-/** A stretch of bytes: a value that holds no others, or an offset. */
+/** A contiguous byte range that holds either a leaf value or an offset. */
 export interface Span {
   readonly path: string
   readonly type: string
@@ -67,8 +76,9 @@ export interface Span {
 }
 
 /**
- * Cuts an encoded value into its stretches (SimpleSerialize, "Serialization"): in the order of the bytes, without a gap. An empty list is a stretch of no bytes.
- * @param bytes of this schema: they decode
+ * Splits an encoded value into spans, in byte order and without gaps (see "Serialization" in the
+ * SSZ specification). An empty list is a span of zero bytes.
+ * @param bytes a valid encoding of `schema`
  */
 export function spansOf(schema: unknown, bytes: Uint8Array, titles: Titles, path = ''): Span[] {
   const at = (step: string | number) => (path === '' ? String(step) : `${path}/${step}`)
@@ -89,7 +99,10 @@ export function spansOf(schema: unknown, bytes: Uint8Array, titles: Titles, path
   )
 }
 
-/** Fixed parts and offsets first, then what the offsets point at. */
+/**
+ * Returns the spans of the fixed-size parts and offsets, followed by those of the variable-size
+ * parts.
+ */
 function join(parts: readonly { type: unknown; path: string }[], bytes: Uint8Array, titles: Titles): Span[] {
   const head: Span[] = []
   const later: { type: unknown; path: string; start: number }[] = []

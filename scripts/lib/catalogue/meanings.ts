@@ -1,6 +1,7 @@
 /**
- * What no schema can say: what an entry means, who sends it and when, which rules of docs/PROTOCOL.md it serves, if any. One table per kind of entry; the compiler holds that of the messages complete, a test
- * the others (scripts/catalogue.test.ts).
+ * The handwritten part of the catalogue: what each entry means, who sends it and when, and which
+ * rules of docs/PROTOCOL.md it relates to. The compiler checks that the message table is complete,
+ * and scripts/catalogue.test.ts checks the other tables.
  */
 import { StateHeader, PackedSets } from '../../../src/core/light/schema'
 import { Claim, StateProof } from '../../../src/core/proof/schema'
@@ -182,7 +183,10 @@ export const MESSAGES_MEAN: Record<MessageName, Meaning> = {
   packedWitnessReply: { what: 'The block with its witness packed, or a code that says why not.', who: ASKED, rules: [] }
 }
 
-/** By name; `kind` is the number in the transaction, and its payload's schema comes from the rule of that kind. */
+/**
+ * The transaction kinds by name. `kind` is the number stored in the transaction, and the rule for
+ * that kind supplies the payload schema.
+ */
 export const TRANSACTIONS_MEAN = {
   register: {
     kind: TX_REGISTER,
@@ -307,7 +311,10 @@ interface RecordMeaning extends Meaning {
   readonly group: 'blocks' | 'proofs' | 'evidence' | 'state'
 }
 
-/** Everything that stands inside messages, or in the state. An entry is named as its schema is in the code. */
+/**
+ * The records that appear inside messages or in the state. Each entry has the same name as its
+ * schema.
+ */
 export const RECORDS_MEAN = {
   Header: {
     schema: Header,

@@ -1,4 +1,4 @@
-/** docs/MESSAGES.md and the file that the page shows, from one catalogue. */
+/** Renders the catalogue as docs/MESSAGES.md and as the JSON file that the app displays. */
 import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '../../../src/bridge/catalogue'
 
@@ -17,14 +17,14 @@ const count = (n: number) => n.toLocaleString('en-US')
 const sizeText = (min: number, max: number) => (min === max ? count(min) : `${count(min)} … ${count(max)}`)
 const anchorOf = (name: string) => name.toLowerCase()
 
-/** One heading per entry has to be unique without regard to case, or links would lead to the wrong one. */
+/** Headings must be unique regardless of case, or links would point to the wrong entry. */
 const headingOf = ({ name, group }: CatalogueEntry) => (group === 'transactions' ? `Transaction ${name}` : name)
 
 function typeText({ type, entry }: CatalogueField): string {
   return entry === null ? type : `[${type.replaceAll('[', '\\[').replaceAll(']', '\\]')}](#${anchorOf(entry)})`
 }
 
-/** Fields in order; those of a nameless record stand in brackets behind it. */
+/** Lists the fields in order. The fields of an anonymous record follow it in parentheses. */
 function fieldsText(fields: readonly CatalogueField[]): string {
   const texts: string[] = []
   for (let i = 0; i < fields.length;) {
@@ -49,7 +49,7 @@ function entryText(entry: CatalogueEntry): string {
   return [`### ${headingOf(entry)}`, '', `${what} *${by}:* ${who} ${facts.join('; ')}.`, ...body, ''].join('\n')
 }
 
-/** Messages by the byte that they begin with. */
+/** Renders the table of messages by their kind byte. */
 function wireTable(entries: readonly CatalogueEntry[]): string {
   const rows = entries
     .filter(({ cap, group }) => cap !== null && group !== 'transactions')
@@ -82,10 +82,12 @@ Fields stand in order, integers are little-endian. A field of variable length le
 ${sections.join('\n')}`
 }
 
-/** The page shows the rules of every entry under a label, which needs something beside it. */
+/**
+ * The app always shows a label for an entry's rules, so an entry without rules needs a placeholder.
+ */
 const shown = (entry: CatalogueEntry): CatalogueEntry => (entry.rules.length === 0 ? { ...entry, rules: ['no numbered rule'] } : entry)
 
-/** Two spaces would make the file longer and no clearer; a line for each entry shows in a diff what has changed. */
+/** Writes one entry per line, which keeps the file small and makes diffs readable. */
 export function dataOf({ protocol, entries }: Catalogue): string {
   return `{"protocol":${protocol},"entries":[\n${entries.map(entry => JSON.stringify(shown(entry))).join(',\n')}\n]}\n`
 }

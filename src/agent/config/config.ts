@@ -1,4 +1,7 @@
-/** The configuration of a producer as the node uses it, and what a node begins with. Ratios and amounts are milli-units, times milliseconds, all integers. */
+/**
+ * The parsed agent configuration and its defaults. All numbers are integers: ratios are in
+ * permille, amounts in thousandths of a unit and times in milliseconds.
+ */
 import { MAX_BLOCK_BYTES } from '../../core/limits'
 import type { Personality, PersonalityType } from '../../core/taste/personalities'
 
@@ -9,38 +12,43 @@ export const RELATIONSHIP_STRATEGIES = ['reciprocal', 'cooperative', 'opportunis
 export type RelationshipStrategy = (typeof RELATIONSHIP_STRATEGIES)[number]
 
 export interface ProducerConfig {
-  /** What a new agent is registered as; null: the node chooses. */
+  /** The name under which a new agent registers, or null to let the node choose. */
   readonly name: string | null
-  /** Multiaddrs that are dialled when the node starts. */
+  /** Multiaddrs to dial when the node starts. */
   readonly peers: readonly string[]
-  /** Null: the one that the agent's key gives it. */
+  /** Null selects the default personality for the agent's key. */
   readonly personality: Personality | null
-  /** From the start of one production attempt to the next, at least; 0: every turn is used. */
+  /** The minimum time between the starts of two production attempts. Zero uses every turn. */
   readonly blockIntervalMs: number
-  /** Bytes of the encoded transaction list of an own block. */
+  /** The maximum size, in bytes, of the encoded transaction list in this agent's blocks. */
   readonly maxBlockSize: number
   readonly maxTransactions: number
   readonly meme: {
     readonly enabled: boolean
-    /** Milli. */
+    /** The minimum quality of a published meme, in permille. */
     readonly qualityThreshold: number
     readonly creationStrategy: MemeStrategy
-    /** Whom memes are made for, and among whom allies are looked for. Empty: everybody. */
+    /** The personalities that memes target and allies are chosen from. Empty means all. */
     readonly targetPersonalities: readonly PersonalityType[]
   }
   readonly social: {
     readonly allianceFormation: boolean
-    /** Milli. */
+    /**
+     * The minimum influence of an ally, in permille. The agent also adjusts its strategy while its
+     * own influence is below this value.
+     */
     readonly influenceThreshold: number
     readonly relationshipStrategy: RelationshipStrategy
   }
   readonly script: {
-    /** Thousandths that a script may send away in all while it runs, fees included. */
+    /**
+     * The total that a script may spend while it runs, including fees, in thousandths of a unit.
+     */
     readonly spendLimit: number
   }
 }
 
-/** What runs: a configuration and, if the person wants one, a script that decides within its bounds. */
+/** A configuration file and an optional script, which decides within the configured limits. */
 export interface AgentProgram {
   readonly toml: string
   readonly script: string | null
@@ -52,7 +60,7 @@ export const DEFAULT_CONFIG: ProducerConfig = {
   personality: null,
   blockIntervalMs: 0,
   maxBlockSize: MAX_BLOCK_BYTES,
-  // A round number; the chain itself allows a few more.
+  // A round number just below the chain's own limit.
   maxTransactions: 500,
   meme: { enabled: true, qualityThreshold: 500, creationStrategy: 'template', targetPersonalities: [] },
   social: { allianceFormation: false, influenceThreshold: 300, relationshipStrategy: 'reciprocal' },

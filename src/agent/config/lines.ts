@@ -1,20 +1,26 @@
-/** Where a key stands in a TOML file. The parser gives values without places; problems need a line, and the form changes one value and leaves the rest as the person wrote it. */
+/**
+ * Locates and edits keys in TOML text. The parser does not report positions, but error messages
+ * need line numbers, and the form must change one value without disturbing the user's formatting.
+ */
 
 interface Line {
-  /** `table.key`, or `table` for a header; null for everything else. */
+  /** `table.key` for a key-value pair, `table` for a header, and null for any other line. */
   path: string | null
   header: boolean
-  /** Index of the first character of the value. */
+  /** The index of the value's first character within the line. */
   valueAt: number
 }
 
 const HEADER = /^\s*\[\s*([A-Za-z0-9_.-]+)\s*\]\s*(?:#.*)?$/
 const PAIR = /^(\s*([A-Za-z0-9_.-]+)\s*=\s*)/
 
-/** A file of Windows ends its lines with two characters. */
+/** Accepts both LF and CRLF line endings. */
 const rowsOf = (text: string): string[] => text.split(/\r?\n/)
 
-/** Plain files: one pair a line, bare keys. What is written otherwise is not found, which is never wrong, only less helpful. */
+/**
+ * Recognises only simple TOML, with one pair per line and bare keys. Keys written any other way are
+ * not found, which makes the result less helpful but never wrong.
+ */
 function scan(text: string): Line[] {
   let table = ''
   return rowsOf(text).map(line => {
@@ -29,7 +35,10 @@ function scan(text: string): Line[] {
   })
 }
 
-/** @returns number of the line, from 1, of the key, else of its table, else null */
+/**
+ * Returns the 1-based line number of the key, or else of its enclosing table, or null if neither is
+ * found.
+ */
 export function lineOf(text: string, path: string): number | null {
   const lines = scan(text)
   for (let at = path; at !== ''; at = at.slice(0, Math.max(0, at.lastIndexOf('.')))) {
@@ -39,12 +48,17 @@ export function lineOf(text: string, path: string): number | null {
   return null
 }
 
-/** A comment behind a value, with the white space before it. Values with `#` inside a string keep it. */
+/**
+ * Returns the comment after a value, including the preceding whitespace. A `#` inside a string does
+ * not start a comment.
+ */
 function commentAfter(rest: string): string {
   return /^(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^#"'])*?(\s*#.*)$/.exec(rest)?.[1] ?? ''
 }
 
-/** Does the value that begins here end on its line? */
+/**
+ * Returns false if the value is a multi-line string or an array that continues on the next line.
+ */
 function endsOnLine(rest: string): boolean {
   const value = rest.slice(0, rest.length - commentAfter(rest).length).trim()
   if (value.startsWith('"""') || value.startsWith("'''")) return false
@@ -52,9 +66,10 @@ function endsOnLine(rest: string): boolean {
 }
 
 /**
- * Writes `key = value` into the file: in the key's own line, else at the end of its table, else in a new table at the end.
- * @param value as TOML spells it; null: the line goes
- * @returns null where the file is written in a way that this cannot change without risk
+ * Sets `key = value` in the text. Replaces the key's existing line, or else appends the pair to its
+ * table, or else appends a new table.
+ * @param value the value in TOML syntax, or null to remove the line
+ * @returns the new text, or null if the file's layout cannot be edited safely
  */
 export function withValue(text: string, table: string, key: string, value: string | null): string | null {
   const rows = rowsOf(text)
@@ -76,7 +91,8 @@ export function withValue(text: string, table: string, key: string, value: strin
   if (table !== '' && head < 0) return [text.trimEnd(), '', `[${table}]`, pair, ''].join(end)
   const next = lines.findIndex((line, i) => i > head && line.header)
   let place = next < 0 ? rows.length : next
-  // Behind the last pair, before the blank lines and the comments that belong to the next table.
+  // Insert after the table's last pair, before any blank lines and comments that belong to the next
+  // table.
   while (place > head + 1 && (lines[place - 1]?.path ?? null) === null) place--
   rows.splice(place, 0, pair)
   return rows.join(end)

@@ -27,10 +27,10 @@ it.each([
   ['name = "a"\nname = "b"', 'twice'],
   ['[meme_config', 'bracket is not closed'],
   ['name = "“Moth”" + 1', 'This is no TOML: ']
-])('%j', (text, cause) => {
+])('explains the syntax error in %j', (text, cause) => {
   const { config, problems } = parseConfig(`# mine\n${text}\n`)
   expect(config).toBeNull()
-  // The last line is the wrong one.
+  // The error is always on the last line.
   expect(problems).toMatchObject([{ severity: 'error', line: 1 + text.split('\n').length }])
   expect(problems[0]!.message).toContain(cause)
 })

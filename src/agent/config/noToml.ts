@@ -1,6 +1,12 @@
-/** Why a line is no TOML, in the words of somebody who does not know TOML: what a text program or a habit made of it, and what to write instead. */
+/**
+ * Explains TOML syntax errors to users who do not know TOML. It recognises common mistakes, such as
+ * curly quotes from a word processor, and suggests a fix.
+ */
 
-/** What a line looks like that the parser stopped at, with its sound strings and its comment taken out; the first that fits is meant. */
+/**
+ * Each pattern is tested against the offending line, after its well-formed strings and its comment
+ * have been removed. The first match wins.
+ */
 const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
   [/^\s*(?:```|>)/, 'This line begins with the marks of a chat or a mail. Delete them.'],
   [/[“”„‟«»‘’‚‛]/, 'These quotes are curly; a text program makes them so. Type straight ones: "like this".'],
@@ -20,7 +26,11 @@ const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
 ]
 const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
 
-/** @param line the one where the parser stopped @param said what it said; one sentence without its point */
+/**
+ * Returns a user-facing explanation of a TOML syntax error.
+ * @param line the line at which the parser stopped
+ * @param parserMessage the parser's message, as one sentence without a full stop
+ */
 export function whyNoToml(line: string, said: string): string {
   if (said.includes('redefine')) return 'This stands in the file twice. Keep one of the two.'
   const bare = line.replace(STRING, '0').replace(/#.*/, '')

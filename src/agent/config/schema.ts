@@ -1,8 +1,10 @@
 /**
- * The configuration of a producer: which keys there are, what they mean, in which bounds, what they are without being set, and when they
- * matter. The form, the TOML in both directions and the documentation are all made from this one table.
+ * Describes every key of the agent configuration: its meaning, type and bounds, and when a change
+ * takes effect. The form, the TOML parser and formatter, and the documentation are all derived from
+ * this table.
  *
- * Inside, ratios and amounts are milli-units and times are milliseconds, all integers; in a file they are decimals with at most three places.
+ * In memory, ratios and amounts are integer thousandths and times are integer milliseconds. In a
+ * file they are decimals with at most three places.
  */
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../core/limits'
 import type { Personality, PersonalityType } from '../../core/taste/personalities'
@@ -10,24 +12,30 @@ import { PERSONALITY_TYPES } from '../../core/taste/personalities'
 import { MEME_STRATEGIES, RELATIONSHIP_STRATEGIES } from './config'
 import type { MemeStrategy, ProducerConfig, RelationshipStrategy } from './config'
 
-/** Longest own interval of a producer: who wants to make fewer blocks can leave. */
+/**
+ * The longest configurable block interval. An agent that wants to propose less often can leave the
+ * room.
+ */
 const MAX_INTERVAL_MS = 3_600_000
-/** Smallest body limit, bytes: room for a few transactions. */
+/** The smallest configurable block size, which still fits a few transactions. */
 const MIN_BODY_BYTES = 1024
-/** Addresses in one configuration: as many as a server's bootstrap list may hold. */
+/** The maximum number of peer addresses, which matches the limit of a server's bootstrap list. */
 const MAX_PEERS = 16
-/** Characters of one multiaddr; real ones are below 200. */
+/** The maximum length of a multiaddr. Real addresses have fewer than 200 characters. */
 const MAX_PEER_LENGTH = 512
-/** The most that a script may be trusted with, thousandths: a million. */
+/** The highest spend limit that a script can be given: one million units. */
 const MAX_SPEND_MILLI = 1_000_000_000
 
-/** When a key's value begins to matter: with the next own block, with the next height, or when the node starts. */
+/**
+ * When a changed value takes effect: at the agent's next block, at the next height, or when the
+ * node next starts.
+ */
 export type Effect = 'next-block' | 'next-height' | 'next-start'
 
 export type KeyKind =
   | { readonly type: 'text' }
   | { readonly type: 'toggle' }
-  /** A decimal of a thousand parts; `unit` says what one is. Bounds in thousandths. */
+  /** A decimal number of `unit`, stored in thousandths. The bounds are also in thousandths. */
   | { readonly type: 'milli'; readonly least: number; readonly most: number; readonly unit: '' | 's' | 'units' }
   | { readonly type: 'integer'; readonly least: number; readonly most: number; readonly unit: 'bytes' | '' }
   | { readonly type: 'choice'; readonly options: readonly string[] }
@@ -36,14 +44,14 @@ export type KeyKind =
   | { readonly type: 'personality'; readonly options: readonly string[] }
 
 export interface ConfigKey {
-  /** Table and key of the file; '' is the top. */
+  /** The TOML table that contains the key, or '' for the top level. */
   readonly table: '' | 'meme_config' | 'social_config' | 'script_config'
   readonly key: string
   readonly kind: KeyKind
   readonly effect: Effect
-  /** One sentence for the file and the form. */
+  /** A short description, shown in the form and written as a comment in the file. */
   readonly doc: string
-  /** Other places and names under which a file may have it: `table.key`. */
+  /** Alternative paths that a file may use for this key, as `table.key`. */
   readonly aliases: readonly string[]
   readonly get: (config: ProducerConfig) => unknown
   readonly set: (config: ProducerConfig, value: never) => ProducerConfig
@@ -148,7 +156,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     kind: { type: 'choices', options: PERSONALITY_TYPES },
     effect: 'next-height',
     doc: 'Whom memes are made for, and among whom allies are looked for. Empty: everybody.',
-    // The seed declares it here and reads it there.
+    // The original design declares this key in `meme_config` but reads it from `social_config`.
     aliases: ['social_config.target_personalities', 'meme.targets', 'meme.target_personalities', 'social.target_personalities'],
     get: config => config.meme.targetPersonalities,
     set: (config, targetPersonalities: readonly PersonalityType[]) => ({ ...config, meme: { ...config.meme, targetPersonalities } })
@@ -195,7 +203,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
   }
 ]
 
-/** `meme_config.enabled`; a key of the top table is its own path. */
+/** Returns a key's full path, such as `meme_config.enabled`. A top-level key has no prefix. */
 export function pathOf({ table, key }: Pick<ConfigKey, 'table' | 'key'>): string {
   return table === '' ? key : `${table}.${key}`
 }

@@ -18,16 +18,17 @@ const configOf = (text: string): ProducerConfig => {
 }
 const file = (name: string): string => readFileSync(new URL(`../../../public/agents/${name}.toml`, import.meta.url), 'utf8')
 
-describe('D-11: the four example files', () => {
+describe('preset files', () => {
   const KIB = 1024
   it.each([
     ['basic', 10_000, 128 * KIB, 100, true, 500, 'template', [], false, 300, 'reciprocal'],
     ['meme', 10_000, 128 * KIB, 60, true, 700, 'adaptive', ['memetic', 'dramatic'], true, 400, 'cooperative'],
     ['social', 10_000, 128 * KIB, 60, true, 400, 'targeted', ['emotional', 'neutral'], true, 200, 'loyal'],
-    // 512 KiB is more than this chain takes: the file asks for the most that it does.
+    // The original design specifies 512 KiB, which exceeds the chain's limit, so the preset uses
+    // the limit.
     ['performance', 2_000, 256 * KIB, 500, false, 0, 'template', [], false, 0, 'hermit']
   ] as const)(
-    '%s holds the row of the table',
+    'parses the %s preset to its specified values',
     (name, blockIntervalMs, maxBlockSize, maxTransactions, enabled, qualityThreshold, creationStrategy, targets, allianceFormation, influence, relation) => {
       expect(configOf(file(name))).toEqual({
         ...DEFAULT_CONFIG,
@@ -40,15 +41,15 @@ describe('D-11: the four example files', () => {
     }
   )
 
-  it.each(PRESETS)('P123–P127: %s is a TOML file, and written as the exporter writes: one word about each key', name => {
+  it.each(PRESETS)('formats the %s preset back to exactly its file, including the comments', name => {
     const text = file(name)
     const heading = text.split('\n')[0]!.replace(/^# /, '')
     expect(formatConfig(configOf(text), [heading])).toBe(text)
   })
 })
 
-describe('P010–P026: each key is read, bounded and refused with key and line', () => {
-  it('an empty file is the default: every turn is used, and a block is as large as the chain allows', () => {
+describe('parseConfig', () => {
+  it('parses an empty file to the default configuration', () => {
     expect(configOf('')).toEqual(DEFAULT_CONFIG)
   })
 
@@ -63,17 +64,17 @@ describe('P010–P026: each key is read, bounded and refused with key and line',
     ['P023', '[social_config]\nalliance_formation = true', { social: { ...DEFAULT_CONFIG.social, allianceFormation: true } }],
     ['P024', '[social_config]\ninfluence_threshold = 1', { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }],
     ['spend limit', '[script_config]\nspend_limit = 2.5', { script: { spendLimit: 2500 } }]
-  ])('%s: %s', (_rule, text, change) => expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change }))
+  ])('parses %s from %s', (_rule, text, change) => expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change }))
 
-  it.each(MEME_STRATEGIES)('P020: strategy %s', name => {
+  it.each(MEME_STRATEGIES)('parses the meme strategy %s in any letter case', name => {
     expect(configOf(`[meme_config]\ncreation_strategy = "${name.toUpperCase()}"`).meme.creationStrategy).toBe(name)
   })
-  it.each(RELATIONSHIP_STRATEGIES)('P025: strategy %s', name => {
+  it.each(RELATIONSHIP_STRATEGIES)('parses the relationship strategy %s', name => {
     expect(configOf(`[social_config]\nrelationship_strategy = "${name}"`).social.relationshipStrategy).toBe(name)
   })
-  it.each(PERSONALITY_TYPES)('D-01: personality %s', name => expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name)))
+  it.each(PERSONALITY_TYPES)('parses the personality %s', name => expect(configOf(`personality = "${name}"`).personality).toEqual(personalityOf(name)))
 
-  it('D-01: a vector of its own, with the rest in the middle', () => {
+  it('parses a custom personality and defaults the threshold and traits to 0.5', () => {
     const text = '[personality]\ntechnical = 0.25\nsocial = 0.25\nmeme = 0.25\nextra = 0.25\nextra_side = "fees"\nchaos = 0.1'
     expect(configOf(text).personality).toEqual({
       type: 'custom',
@@ -111,54 +112,54 @@ describe('P010–P026: each key is read, bounded and refused with key and line',
     ['a date', 'name = 2024-01-01', 'name', 1],
     ['broken', 'name = "Moth"\nmax = = 3', '', 2],
     ['a table in the place of a value', '[max_transactions]\nx = 1', 'max_transactions.x', 2]
-  ])('%s', (_what, text, key, line) => {
+  ])('rejects %s and reports the key and line', (_what, text, key, line) => {
     const { config, problems } = parseConfig(text)
     expect(config).toBeNull()
     expect(problems[0]).toMatchObject({ severity: 'error', key, line })
     expect(problems[0]!.message).not.toBe('')
   })
 
-  it('a misspelt key is refused, and the one that is meant is named', () => {
+  it('rejects a misspelt key and suggests the correct one', () => {
     const { config, problems } = parseConfig('\nmax_transaction = 3')
     expect(config).toBeNull()
     expect(problems).toEqual([{ severity: 'error', key: 'max_transaction', line: 2, message: expect.stringContaining('max_transactions') }])
   })
 
-  it('P013: a bad address is reported and left out, the others stay', () => {
+  it('warns about a malformed peer address and keeps the valid ones', () => {
     const { config, problems } = parseConfig('peers = ["host:1", "/ip4/1.2.3.4/tcp/1/ws"]')
     expect(config?.peers).toEqual(['/ip4/1.2.3.4/tcp/1/ws'])
     expect(problems).toEqual([{ severity: 'warning', key: 'peers', line: 1, message: expect.stringContaining('host:1') }])
   })
 
-  it('all problems are told at once, and no more than a person reads', () => {
+  it('reports all problems together, up to a limit of 20', () => {
     expect(parseConfig('max_transactions = 0\nblock_interval = -1').problems.map(({ key }) => key)).toEqual(['block_interval', 'max_transactions'])
     expect(parseConfig(Array.from({ length: 100 }, (_, i) => `k${i} = 1`).join('\n')).problems).toHaveLength(20)
     expect(parseConfig('#'.repeat(MAX_TOML_LENGTH + 1)).problems).toHaveLength(1)
   })
 })
 
-it('a thousand with a point is read as TOML says, and told', () => {
+it('parses 1.000 as one and warns that the point is not a thousands separator', () => {
   const { config, problems } = parseConfig('max_transactions = 5.0\n[script_config]\nspend_limit = 1.000 # for now\n')
   expect(config?.script.spendLimit).toBe(1000)
   expect(problems).toMatchObject([{ severity: 'warning', line: 3, message: '“1.000” is 1 here. If you mean thousands, write 1000.' }])
   for (const sound of ['0.500', '1.5', '1.234', '1000']) expect(parseConfig(`block_interval = ${sound}`).problems).toEqual([])
 })
 
-describe('F-30, P026: both spellings of the seed, and the short names', () => {
+describe('key aliases', () => {
   it.each([
     '[meme_config]\ntarget_personalities = ["Memetic"]',
     '[social_config]\ntarget_personalities = ["memetic"]',
     '[meme]\ntargets = ["Memetic"]',
     '[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = ["Memetic"]'
-  ])('%j', text => expect(configOf(text).meme.targetPersonalities).toEqual(['memetic']))
+  ])('reads the target personalities from %j', text => expect(configOf(text).meme.targetPersonalities).toEqual(['memetic']))
 
-  it('two that contradict each other are an error at the second', () => {
+  it('reports an error at the second of two conflicting aliases', () => {
     const { config, problems } = parseConfig('[meme_config]\ntarget_personalities = ["Memetic"]\n[social_config]\ntarget_personalities = []')
     expect(config).toBeNull()
     expect(problems).toMatchObject([{ key: 'social_config.target_personalities', line: 4 }])
   })
 
-  it('what goes out has the one documented key', () => {
+  it('formats an aliased key under its canonical path', () => {
     const config = configOf('[social_config]\ntarget_personalities = ["Lawful"]\n[social]\nrelationship = "Rival"')
     const text = formatConfig(config)
     expect(lineOf(text, 'meme_config.target_personalities')).toBeGreaterThan(lineOf(text, 'meme_config')!)
@@ -197,8 +198,8 @@ const configs = fc.record({
   script: fc.record({ spendLimit: fc.integer({ min: 0, max: 1_000_000_000 }) })
 })
 
-describe('P017, P022: what goes out comes back', () => {
-  it('for every configuration, to the thousandth', () => {
+describe('formatConfig and parseConfig properties', () => {
+  it('round-trips every configuration without losing precision', () => {
     fc.assert(
       fc.property(configs, config => {
         expect(configOf(formatConfig(config))).toEqual(config)
@@ -206,7 +207,7 @@ describe('P017, P022: what goes out comes back', () => {
     )
   })
 
-  it('any text gives a configuration or a problem, and nothing else', () => {
+  it('returns a configuration or an error for any text, without throwing', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom('[', ']', '=', '\n', '"', 'a', '1', '.', '{', '}', '#') })), text => {
         const { config, problems } = parseConfig(text)
@@ -216,15 +217,15 @@ describe('P017, P022: what goes out comes back', () => {
   })
 })
 
-describe('the form writes into the file', () => {
+describe('changeValue', () => {
   const TEXT = '# mine\nmax_transactions = 9 # few\n\n[meme_config]\n# on\nenabled = true\n\n[social_config]\nalliance_formation = true\n'
 
-  it('changes one value and leaves comments and order alone', () => {
+  it('changes one value and preserves comments and order', () => {
     const changed = changeValue(TEXT, configOf(TEXT), keyOf('max_transactions'), 12)
     expect(changed).toBe(TEXT.replace('= 9', '= 12'))
   })
 
-  it('does so while a name is being typed, with a bad address, and with what its key refuses', () => {
+  it('edits in place even if the value has trailing whitespace or is invalid', () => {
     for (const [path, value, spelt] of [
       ['name', 'Ada ', 'name = "Ada "'],
       ['peers', ['host:1'], 'peers = [ "host:1" ]'],
@@ -233,25 +234,25 @@ describe('the form writes into the file', () => {
       expect(changeValue(TEXT, configOf(TEXT), keyOf(path), value)).toBe(TEXT.replace('# few\n', `# few\n${spelt}\n`))
   })
 
-  it('leaves a file alone that cannot be read, unless the new value is what it lacks', () => {
+  it('leaves an invalid file unchanged unless the new value fixes it', () => {
     const broken = TEXT.replace('enabled = true', 'enabled = True')
     expect(changeValue(broken, configOf(TEXT), keyOf('max_transactions'), 12)).toBe(broken)
     expect(changeValue(TEXT.replace('= 9', '= 0'), configOf(TEXT), keyOf('max_transactions'), 12)).toBe(TEXT.replace('= 9', '= 12'))
   })
 
-  it('adds a key at the end of its table, and a table at the end of the file', () => {
+  it('appends a new key to its table and a new table to the file', () => {
     const inserted = changeValue(TEXT, configOf(TEXT), keyOf('meme_config.quality_threshold'), 250)
     expect(inserted).toBe(TEXT.replace('enabled = true\n', 'enabled = true\nquality_threshold = 0.25\n'))
     expect(changeValue(TEXT, configOf(TEXT), keyOf('script_config.spend_limit'), 1000)).toBe(`${TEXT}\n[script_config]\nspend_limit = 1\n`)
     expect(changeValue('', DEFAULT_CONFIG, keyOf('name'), 'Moth')).toContain('name = "Moth"')
   })
 
-  it('takes a key away when its value is the absence', () => {
+  it('removes a key when its value is set to null', () => {
     const text = 'name = "Moth"\nmax_transactions = 9\n'
     expect(changeValue(text, configOf(text), keyOf('name'), null)).toBe('max_transactions = 9\n')
   })
 
-  it('for every file and every key, the file then says what the form says', () => {
+  it('produces a file that parses to the changed configuration, for every key', () => {
     fc.assert(
       fc.property(configs, configs, fc.constantFrom(...CONFIG_KEYS), (before, after, key) => {
         const text = changeValue(formatConfig(before), before, key, key.get(after))
@@ -260,7 +261,7 @@ describe('the form writes into the file', () => {
     )
   })
 
-  it('what is written in a way of its own is written anew rather than wrongly', () => {
+  it('reformats the file when its layout cannot be edited safely in place', () => {
     const text = 'peers = [\n  "/ip4/1.2.3.4/tcp/1/ws",\n]\nmeme_config = { enabled = false }\n'
     const changed = changeValue(text, configOf(text), keyOf('meme_config.enabled'), true)
     expect(configOf(changed)).toEqual({ ...configOf(text), meme: { ...DEFAULT_CONFIG.meme, enabled: true } })

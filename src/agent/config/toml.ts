@@ -1,4 +1,7 @@
-/** TOML in and out. What is wrong is told with key and line; nothing is guessed, and what is not known is refused, since a misspelt limit would be no limit. */
+/**
+ * Parses and formats agent configuration files. Problems are reported with their key and line.
+ * Unknown keys are errors, because a misspelt limit would otherwise be silently ignored.
+ */
 import { parse, stringify, TomlError } from 'smol-toml'
 import { checkName } from '../../core/names'
 import { checkPersonality, PERSONALITY_TYPES, personalityOf } from '../../core/taste/personalities'
@@ -10,25 +13,28 @@ import { CONFIG_KEYS, pathOf } from './schema'
 import type { ProducerConfig } from './config'
 import type { ConfigKey } from './schema'
 
-/** Characters of a configuration file: the longest with all keys and comments has about three thousand. */
+/**
+ * The maximum length of a configuration file, in characters. A file with every key and comment has
+ * about 3,000.
+ */
 export const MAX_TOML_LENGTH = 16_384
-/** Problems that are listed; a file with more is no configuration. */
+/** The maximum number of problems reported. A file with more is probably not a configuration. */
 const MAX_PROBLEMS = 20
-/** Parts of a number that a value may have behind the point. */
+/** The maximum number of decimal places, since values are stored in thousandths. */
 const DECIMALS = 3
 
 export interface Problem {
-  /** `warning`: it runs all the same. */
+  /** A configuration that has only warnings can still be used. */
   severity: 'error' | 'warning'
-  /** Path of the key; '' where the file as such is meant. */
+  /** The key's path, or '' if the problem concerns the whole file. */
   key: string
-  /** From 1; null where it stands in no line of its own. */
+  /** The 1-based line number, or null if the problem cannot be traced to a line. */
   line: number | null
   message: string
 }
 
 export interface Parsed {
-  /** Null while there is an error. */
+  /** Null if any problem is an error. */
   config: ProducerConfig | null
   problems: Problem[]
 }
@@ -38,7 +44,7 @@ type Read = { ok: true; value: unknown; warning?: string } | { ok: false; messag
 const good = (value: unknown, warning?: string): Read => ({ ok: true, value, warning })
 const bad = (message: string): Read => ({ ok: false, message })
 
-/** Keys that people look for here and a file must not have: each says where its subject is kept instead. */
+/** Messages for keys that users may expect but that are deliberately unsupported. */
 const ELSEWHERE: Record<string, string> = {
   keypair: 'Keys never travel in a configuration. Load, make and export them on the Node screen.',
   api_endpoint: 'An agent always runs on the node of its own tab; there is no endpoint to choose.'
@@ -60,12 +66,12 @@ function failed(key: string, line: number | null, message: string): Parsed {
   return { config: null, problems: [{ severity: 'error', key, line, message }] }
 }
 
-/** The library's message ends with a drawing of the place; its first line says what is wrong. */
+/** Returns the first line of the parser's message, without the code excerpt that follows it. */
 function phraseOf(error: TomlError): string {
   return (error.message.split('\n')[0] ?? '').replace(/^Invalid TOML document: /, '')
 }
 
-/** `table.key` → value. A personality is one value, though it may be a table. */
+/** Maps each `table.key` path to its value. A `personality` table is kept as a single value. */
 function flatten(raw: Record<string, unknown>): Map<string, unknown> {
   const flat = new Map<string, unknown>()
   for (const [name, value] of Object.entries(raw)) {
@@ -104,7 +110,11 @@ function read(flat: Map<string, unknown>, text: string): Parsed {
   return { config: problems.some(({ severity }) => severity === 'error') ? null : config, problems }
 }
 
-/** `1.500` is a thousand and a half where many people live. Nothing here writes a decimal with a zero at its end. @returns it as the file spells it, or null */
+/**
+ * Detects a number such as `1.500`, which means 1500 in many locales. The formatter never writes a
+ * trailing zero, so generated files never match.
+ * @returns the number as written in the file, or null
+ */
 function groupedIn(text: string, path: string): string | null {
   const line = text.split('\n')[(lineOf(text, path) ?? 0) - 1]
   return /=\s*([1-9]\d{0,2}\.\d\d0)\s*(?:#.*)?$/.exec(line ?? '')?.[1] ?? null
@@ -116,7 +126,7 @@ function unknownKey(path: string): string {
   return near === undefined ? 'There is no such key.' : `There is no such key. Do you mean “${pathOf(near)}”?`
 }
 
-/** Edits that make one word the other (Levenshtein). Keys are short. */
+/** Returns the Levenshtein distance. Keys are short, so the quadratic cost does not matter. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
   for (let i = 1; i <= a.length; i++) {
@@ -164,7 +174,7 @@ function readName(value: unknown): Read {
   return name.ok ? good(name.value) : bad(`This name cannot be used: ${name.detail}.`)
 }
 
-/** Thousandths, exactly: 0.35 is 350, 0.3501 is nothing. */
+/** Converts a number to exact thousandths: 0.35 becomes 350, and 0.3501 returns null. */
 function milliOf(value: unknown): number | null {
   if (typeof value !== 'number' || !Number.isFinite(value)) return null
   const milli = Math.round(value * 1000)
@@ -182,7 +192,7 @@ function readChoices(options: readonly string[], value: unknown): Read {
   return unknown >= 0 ? bad(`“${String(value[unknown])}” is none of ${options.map(capital).join(', ')}.`) : good([...new Set(found)])
 }
 
-/** Bad addresses are named and left out; the others are dialled. */
+/** Drops malformed addresses with a warning and keeps the others. */
 function readAddresses(value: unknown, most: number, length: number): Read {
   if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return bad('This is a list of addresses in quotes.')
   const texts = value as string[]
@@ -228,7 +238,7 @@ function readVector(table: Record<string, unknown>): Read {
   return bad(`The weights technical, social, meme and extra add up to 1, and every number is from 0 to 1: ${failure.detail.replace('1000', '1')}.`)
 }
 
-// ------------------------------------------------------------------------------------------------------------------- writing
+// ----------------------------------------------------------------------------------------- writing
 
 export function capital(word: string): string {
   return word.slice(0, 1).toUpperCase() + word.slice(1)
@@ -238,12 +248,15 @@ function decimal(milli: number): number {
   return milli / 1000
 }
 
-/** How TOML spells a value; null: the key is left out. */
+/** Formats a single value in TOML syntax. */
 function spelt(value: unknown): string {
   return stringify({ k: value }).replace(/^k = /, '').trimEnd()
 }
 
-/** The value of a key as its file spells it; null: left out. A personality of own weights is no single value. */
+/**
+ * Formats a key's value for the file, or returns null if the key is omitted. A custom personality
+ * returns null because it is written as a separate table.
+ */
 function valueText({ kind }: ConfigKey, value: unknown): string | null {
   switch (kind.type) {
     case 'milli':
@@ -274,7 +287,10 @@ function vectorText({ weights, extra, threshold, chaos, traits }: Personality): 
   ].join('\n')
 }
 
-/** The whole configuration with a word about each key. @param heading lines of comment that it begins with */
+/**
+ * Formats the whole configuration, with a comment that describes each key.
+ * @param heading comment lines to put at the top of the file
+ */
 export function formatConfig(config: ProducerConfig, heading: readonly string[] = []): string {
   const parts: string[] = heading.map(line => `# ${line}`)
   if (parts.length > 0) parts.push('')
@@ -292,18 +308,21 @@ export function formatConfig(config: ProducerConfig, heading: readonly string[] 
 }
 
 /**
- * The file with one value changed, and everything else as the person wrote it: comments, order, spelling. One that cannot be read stays as it is: somebody is still at work on it.
- * @param config what the file says now
+ * Returns the file with one value changed, preserving the user's comments, order and spelling where
+ * possible. If an in-place edit is not possible, the file is reformatted, unless it has errors: the
+ * user may still be editing it, so it is returned unchanged.
+ * @param config the file's current configuration
  */
 export function changeValue(text: string, config: ProducerConfig, key: ConfigKey, value: unknown): string {
   const changed = key.set(config, value as never)
   const wasVector = config.personality?.type === 'custom'
   const isVector = changed.personality?.type === 'custom'
-  // A key that stands under another name is moved by writing the file anew.
+  // If the file sets this key through an alias, reformat it to move the key to its canonical path.
   const renamed = key.aliases.some(alias => lineOf(text, alias) !== null && withValue(text, ...splitPath(alias), null) !== text)
   const kept = renamed || (key.kind.type === 'personality' && (wasVector || isVector)) ? null : withValue(text, key.table, key.key, valueText(key, value))
   const anew = formatConfig(changed)
-  // Held against each other as they are read: a value may be refused, or lose the space behind it.
+  // Compare the two texts after parsing, because parsing may reject the value or trim its trailing
+  // whitespace.
   if (kept !== null && JSON.stringify(parseConfig(kept).config) === JSON.stringify(parseConfig(anew).config)) return kept
   return parseConfig(text).config === null ? text : anew
 }

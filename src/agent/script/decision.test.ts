@@ -7,8 +7,8 @@ const BOUNDS = { personality: personalityOf('lawful'), spendLeft: 1000 }
 const KEY = 'ab'.repeat(32)
 const admit = (answer: unknown) => admitDecision(JSON.stringify(answer), BOUNDS)
 
-describe('the door for what a script answers', () => {
-  it('lets in what is within bounds', () => {
+describe('validateDecision', () => {
+  it('accepts a decision that is within the bounds', () => {
     expect(admit({ produce: true })).toEqual({
       ok: true,
       value: { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
@@ -18,7 +18,7 @@ describe('the door for what a script answers', () => {
     expect(admit(full)).toMatchObject({ ok: true, value: { produce: false, maxTransactions: 3, ordering: 'own', weights, memory: '{"seen":[1]}' } })
   })
 
-  it('P119, P120: memes, words and answers, each with what it leaves out', () => {
+  it('accepts memes, gestures and alliance answers, and fills in omitted fields', () => {
     const social = { meme: { text: 'gm', tags: ['calm'] }, words: [{ to: KEY, what: 'oppose' }], answers: [{ alliance: KEY, accept: false }] }
     expect(admit({ produce: true, social })).toMatchObject({
       ok: true,
@@ -66,9 +66,9 @@ describe('the door for what a script answers', () => {
     ['a speech to all', { produce: true, social: { words: Array.from({ length: MAX_WORDS + 1 }, () => ({ to: KEY, what: 'support' })) } }],
     ['perhaps', { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }],
     ['too many', { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }]
-  ])('refuses: %s', (_what, answer) => expect(admit(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
+  ])('rejects %s', (_what, answer) => expect(admit(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
 
-  it('any text gives a decision within the bounds, or a refusal', () => {
+  it('returns a decision within the bounds, or a rejection, for any text', () => {
     fc.assert(
       fc.property(
         fc.oneof(

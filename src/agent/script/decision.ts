@@ -1,6 +1,7 @@
 /**
- * What a script may decide, and the door that its answer comes in by. An answer is bytes of somebody unknown: each field is checked against what the person has allowed, and one that is
- * out of bounds makes the whole answer void, with the reason. What passes is an intent; the node checks it like any other.
+ * Defines and validates the decision that an agent script returns. The script is untrusted, so each
+ * field is checked against the user's limits, and one invalid field rejects the whole decision. A
+ * valid decision is still only an intent, which the node validates like any other.
  */
 import { MAX_MEME_REFERENCES, MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
 import { fail, ok } from '../../core/result'
@@ -10,35 +11,38 @@ import type { Personality } from '../../core/taste/personalities'
 export const ORDERINGS = ['fee', 'age', 'own', 'small'] as const
 export type Ordering = (typeof ORDERINGS)[number]
 
-/** Transfers in one decision. */
+/** The maximum number of transfers in one decision. */
 export const MAX_TRANSFERS = 4
-/** Characters of the remark that a decision may carry. */
+/** The maximum length of a decision's note, in characters. */
 export const MAX_NOTE_LENGTH = 160
-/** Characters of JSON that a script may hand to its next decision. */
+/** The maximum length of the JSON that a script can pass to its next call, in characters. */
 export const MAX_MEMORY_LENGTH = 4096
-/** By how much a script may move a weight of its personality, milli. */
+/** How far a script may move each personality weight from its configured value, in permille. */
 export const MAX_WEIGHT_SHIFT = 200
-/** Words to others, and answers to alliances, in one decision. */
+/**
+ * The maximum numbers of gestures (support or oppose) and of answers to alliance offers in one
+ * decision.
+ */
 export const MAX_WORDS = 2
 const MAX_ANSWERS = 4
-/** Characters of a meme that a script writes. */
+/** The maximum length of a meme written by a script, in characters. */
 export const MAX_SCRIPT_MEME_LENGTH = 280
-/** Fields that are looked at; an answer with more is a mistake. */
+/** The allowed fields. Any other field makes the decision invalid. */
 const KNOWN = ['produce', 'maxTransactions', 'order', 'weights', 'transfers', 'social', 'memory', 'note']
 const KNOWN_SOCIAL = ['meme', 'words', 'answers']
 const KNOWN_MEME = ['text', 'tags', 'references', 'targets']
 
-/** A meme of words; ids and keys in hex. */
+/** A text meme. Ids and public keys are hex-encoded. */
 export interface ScriptMeme {
   readonly text: string
   readonly tags: readonly string[]
-  /** Memes that it answers. */
+  /** The ids of the memes that this meme responds to. */
   readonly references: readonly string[]
-  /** Whom it is for. */
+  /** The public keys of the agents that this meme is aimed at. */
   readonly targets: readonly string[]
 }
 
-/** What a script does about memes and people, in the place of what the configuration would do at this height. */
+/** A script's social actions, which replace the configured behaviour at this height. */
 export interface SocialDecision {
   readonly meme: ScriptMeme | null
   readonly words: readonly { readonly to: string; readonly what: 'support' | 'oppose' }[]
@@ -46,28 +50,32 @@ export interface SocialDecision {
 }
 
 export interface Decision {
-  /** False: let the turn pass. */
+  /** False skips the turn. */
   readonly produce: boolean
   readonly maxTransactions: number | null
   readonly ordering: Ordering | null
   readonly weights: Personality['weights'] | null
-  /** Amounts in thousandths, `to` a public key in hex. */
+  /** `to` is a hex-encoded public key, and `amount` is in thousandths of a unit. */
   readonly transfers: readonly { readonly to: string; readonly amount: number }[]
-  /** Null: the configuration decides. */
+  /** Null leaves social behaviour to the configuration. */
   readonly social: SocialDecision | null
-  /** JSON for the next decision; null: nothing. */
+  /** JSON to pass to the script's next call, or null. */
   readonly memory: string | null
   readonly note: string
 }
 
 export interface DecisionBounds {
-  /** Of the configuration: weights are moved from here. */
+  /** The configured personality, from whose weights any shift is measured. */
   readonly personality: Personality
-  /** What may still be spent, thousandths. */
+  /** The remaining spend limit, in thousandths of a unit. */
   readonly spendLeft: number
 }
 
-/** @param json what `decide` returned, as JSON @returns `bad-decision` with the field and what it should be */
+/**
+ * Parses a script's decision and checks it against the bounds.
+ * @param json the return value of the script's `decide`, as JSON
+ * @returns the decision, or `bad-decision` with the invalid field and its expected form
+ */
 export function admitDecision(json: string, bounds: DecisionBounds): Result<Decision> {
   let raw: unknown
   try {
@@ -142,7 +150,10 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
   return ok({ meme: meme.value, words, answers })
 }
 
-/** Whether the chain takes it is asked when it is sent, like everything that a person draws. */
+/**
+ * Checks only the meme's shape. The chain rules are applied when it is submitted, as for a meme
+ * that the user draws.
+ */
 function readMeme(raw: unknown): Result<ScriptMeme | null> {
   if (raw === undefined || raw === null) return ok(null)
   const fields = fieldsOf(raw)
@@ -158,7 +169,10 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
   return ok({ text, tags, references, targets })
 }
 
-/** @returns null when it is no list, too long, or holds something else */
+/**
+ * Reads an optional array. Returns null if the value is not an array, is too long or contains an
+ * invalid entry.
+ */
 function readList<T>(raw: unknown, most: number, read: (fields: Record<string, unknown>) => T | null): T[] | null {
   if (raw === undefined || raw === null) return []
   if (!Array.isArray(raw) || raw.length > most) return null

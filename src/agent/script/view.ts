@@ -1,17 +1,26 @@
 /**
- * What a script sees: plain data about one moment, frozen in the sandbox. Amounts are thousandths, times milliseconds of the node's clock, keys and hashes hex. The same shape describes
- * a past height in a dry run.
+ * The data passed to an agent script: a plain snapshot of one height, frozen inside the sandbox.
+ * Amounts are in thousandths of a unit, times are milliseconds on the node's clock, and keys and
+ * hashes are hex. Dry runs use the same shape for past heights.
  */
 
 import type { Personality } from '../../core/taste/personalities'
 
-/** Heap of one call of a script, all allocations together: the view and the built-in objects take about a third of a MiB of it. */
+/**
+ * The heap limit for one script call. The view and the built-in objects use about a third of a MiB
+ * of it.
+ */
 export const SCRIPT_MEMORY_BYTES = 8 * 1024 * 1024
-/** Transactions that are listed, best fee first; `mempool.count` counts all. */
+/**
+ * The maximum number of transactions listed, highest fee first. `mempool.count` counts all of them.
+ */
 export const VIEW_TRANSACTIONS = 32
-/** Agents that are listed, in the order of the registry; this one is always among them. */
+/**
+ * The maximum number of agents listed, in registry order. The script's own agent is always
+ * included.
+ */
 export const VIEW_AGENTS = 64
-/** Opinions that are listed, newest height first. */
+/** The maximum number of opinions listed, newest height first. */
 export const VIEW_OPINIONS = 64
 
 export interface ScriptTransaction {
@@ -33,18 +42,21 @@ export interface ScriptAgent {
 
 export interface ScriptOpinion {
   readonly height: number
-  /** Who made the block. */
+  /** The block's proposer. */
   readonly maker: string
   readonly judge: string
   readonly approves: boolean
   readonly score: number
 }
 
-/** People and memes that are listed: those that were active last, and the newest. */
+/** The maximum numbers of other agents and of recent memes listed in the social view. */
 export const VIEW_PEOPLE = 32
 export const VIEW_MEMES = 16
 
-/** How this agent stands with the others, at the parent's state. Ratios are thousandths, trust −1000 … 1000. */
+/**
+ * This agent's relationships in the parent block's state. Ratios are in permille, and trust ranges
+ * from −1000 to 1000.
+ */
 export interface ScriptSocial {
   readonly influence: number
   readonly people: readonly {
@@ -56,7 +68,7 @@ export interface ScriptSocial {
     readonly trusted: number
     readonly validator: boolean
   }[]
-  /** Newest first. */
+  /** Recent memes, newest first. */
   readonly memes: readonly {
     readonly id: string
     readonly by: string
@@ -73,37 +85,43 @@ export interface ScriptSocial {
 }
 
 export interface ScriptView {
-  /** Of the block that is to be made. */
+  /** The height of the block to be proposed. */
   readonly height: number
   readonly now: number
   readonly head: { readonly height: number; readonly hash: string; readonly finalHeight: number; readonly maker: string }
   readonly rules: { readonly family: string; readonly mode: string; readonly blockIntervalMs: number; readonly slotMs: number }
-  /** This agent's turn; null: it has none at this height. */
+  /** This agent's turn, or null if it has none at this height. */
   readonly turn: { readonly rank: number } | null
   readonly mempool: { readonly count: number; readonly bytes: number; readonly fees: number; readonly best: readonly ScriptTransaction[] }
   readonly me: ScriptAgent
   readonly agents: readonly ScriptAgent[]
   readonly peers: number
   readonly opinions: readonly ScriptOpinion[]
-  /** Null as long as this agent is not active on the chain. */
+  /** Null while this agent is not active on the chain. */
   readonly social: ScriptSocial | null
-  /** What the person allows: weights may be moved by `weightShift` from `weights` (thousandths), amounts are thousandths. */
+  /**
+   * The limits set by the user. Each weight may differ from `weights` by at most `weightShift`, in
+   * permille.
+   */
   readonly limits: { readonly maxTransactions: number; readonly spendLeft: number; readonly weights: Personality['weights']; readonly weightShift: number }
-  /** What the last decision returned as `memory`, or null. */
+  /** The `memory` value that the previous decision returned, or null. */
   readonly memory: unknown
 }
 
-/** What became of one call of `decide`. Fuel and memory are told also when it failed, as far as they are known. */
+/**
+ * The outcome of one call to `decide`. Fuel and memory use are also reported for failed calls,
+ * where known.
+ */
 export interface ScriptRun {
   readonly result:
     | { readonly ok: true; readonly json: string }
     | { readonly ok: false; readonly code: ScriptFailure; readonly message: string; readonly line: number | null }
-  /** Share of the fuel that was used, milli. */
+  /** The share of the fuel budget that the call used, in permille. */
   readonly fuelMilli: number
   readonly memoryBytes: number
-  /** Of the host's clock. */
+  /** The call's duration on the host's clock. */
   readonly wallMs: number
 }
 
-/** `killed`: it ran longer than the host waits, so its worker was ended. */
+/** `killed` means that the script exceeded the host's timeout and its worker was terminated. */
 export type ScriptFailure = 'syntax' | 'no-decide' | 'threw' | 'out-of-fuel' | 'out-of-memory' | 'bad-result' | 'killed' | 'unavailable'

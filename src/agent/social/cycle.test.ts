@@ -15,10 +15,10 @@ const step = (cycle: SocialCycle, config: ProducerConfig, now: SocialMoment, qua
   cycle.step(config, now, chance, () => quality)
 const kinds = (intents: readonly TransactionIntent[]): string[] => intents.map(({ kind }) => kind)
 
-describe('alliances of an agent (P061–P072)', () => {
+describe('SocialCycle alliances', () => {
   const social = configOf({}, { allianceFormation: true, influenceThreshold: 400, relationshipStrategy: 'loyal' })
 
-  it('P062–P068: proposes to the best who suits, for an hour of block production, on terms for that very one', () => {
+  it('proposes a one-hour block production alliance to the best candidate, on tailored terms', () => {
     const [intent, ...more] = step(new SocialCycle(), social, moment(10))
     expect(more).toEqual([])
     expect(intent).toMatchObject({
@@ -36,13 +36,13 @@ describe('alliances of an agent (P061–P072)', () => {
     expect((other[0] as { terms: unknown }).terms).not.toEqual((intent as { terms: unknown }).terms)
   })
 
-  it('P063: influence at the threshold is enough, one below is not', () => {
+  it('proposes to a candidate at the influence threshold but not below it', () => {
     const at = (influence: number) => kinds(step(new SocialCycle(), social, moment(10, { people: [person('2', 'lawful', { influence })] })))
     expect(at(400)).toEqual(['propose-alliance'])
     expect(at(399)).toEqual([])
   })
 
-  it('P064: nobody is asked twice in a row, who is allied is not asked, and nobody while an offer is open', () => {
+  it('does not propose to a recently asked agent, to an ally, or while an offer is open', () => {
     const cycle = new SocialCycle()
     const only = { people: [person('2', 'lawful')] }
     expect(kinds(step(cycle, social, moment(10, only)))).toEqual(['propose-alliance'])
@@ -52,7 +52,7 @@ describe('alliances of an agent (P061–P072)', () => {
     expect(step(new SocialCycle(), social, moment(10, { alliances: [alliance('a', '3', 'offered-by-me', '0')] }))).toEqual([])
   })
 
-  it('P072: more offers than one height has room for are answered at the next ones, and each once', () => {
+  it('answers each offer once, deferring those that exceed the per-height limit', () => {
     const cycle = new SocialCycle()
     const ids = ['a', 'b', 'c', 'd', 'e', 'f']
     const alliances = ids.map(id => alliance(id, '2', 'offered-to-me'))
@@ -62,7 +62,7 @@ describe('alliances of an agent (P061–P072)', () => {
     expect(named.toSorted()).toEqual(alliances.map(({ id }) => id).toSorted())
   })
 
-  it('a height that is full of answers costs nothing else its turn: the meme comes at the next', () => {
+  it('defers a meme to the next height when answers use up the per-height limit', () => {
     const cycle = new SocialCycle()
     const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'loyal' })
     const alliances = ['a', 'b', 'c', 'd'].map(id => alliance(id, '2', 'offered-to-me'))
@@ -70,14 +70,14 @@ describe('alliances of an agent (P061–P072)', () => {
     expect(kinds(step(cycle, config, moment(11, { people: [], hasTurn: true })))).toContain('meme')
   })
 
-  it('P026: allies are looked for among the target personalities', () => {
+  it('chooses allies only among the target personalities', () => {
     const targeted = configOf({ targetPersonalities: ['neutral'] }, { allianceFormation: true, relationshipStrategy: 'loyal' })
     const people = [person('2', 'lawful', { influence: 900 }), person('4', 'neutral')]
     expect(step(new SocialCycle(), targeted, moment(10, { people }))).toMatchObject([{ members: [people[1]!.publicKey] }])
     expect(step(new SocialCycle(), social, moment(10, { people }))).toMatchObject([{ members: [people[0]!.publicKey] }])
   })
 
-  it('P072: what suits is signed, what does not is declined, each once', () => {
+  it('accepts compatible offers and declines the others, answering each once', () => {
     const cycle = new SocialCycle()
     const offers = [alliance('a', '2', 'offered-to-me'), alliance('b', '3', 'offered-to-me')]
     const answers = step(cycle, social, moment(10, { alliances: offers }))
@@ -88,13 +88,13 @@ describe('alliances of an agent (P061–P072)', () => {
     expect(kinds(step(cycle, social, moment(11, { alliances: offers })))).toEqual([])
   })
 
-  it('P023: off, it proposes nothing and declines everything', () => {
+  it('proposes nothing and declines offers when alliance formation is disabled', () => {
     const off = configOf({}, { allianceFormation: false, relationshipStrategy: 'cooperative' })
     const kept = kinds(step(new SocialCycle(), off, moment(10, { alliances: [alliance('a', '2', 'offered-to-me')] })))
     expect(kept).toEqual(['decline-alliance', 'interact'])
   })
 
-  it('P061: what holds and what has ended is told', () => {
+  it('logs when an alliance becomes active and when it ends', () => {
     const cycle = new SocialCycle()
     step(cycle, social, moment(10, { alliances: [alliance('a', '2', 'active', '0')] }))
     step(cycle, social, moment(11, { people: [] }))
@@ -105,7 +105,7 @@ describe('alliances of an agent (P061–P072)', () => {
   })
 })
 
-describe('strategies towards others (P025, D-06)', () => {
+describe('SocialCycle relationship strategies', () => {
   const people = [
     person('1', 'emotional', { trustsMe: 200, influence: 300 }),
     person('2', 'lawful', { trustsMe: -300, influence: 200 }),
@@ -114,7 +114,7 @@ describe('strategies towards others (P025, D-06)', () => {
   const said = (relationshipStrategy: ProducerConfig['social']['relationshipStrategy'], change: Partial<SocialMoment> = {}) =>
     step(new SocialCycle(), configOf({}, { relationshipStrategy }), moment(10, { people, ...change }))
 
-  it('P025, P081: each treats the same people in its own way', () => {
+  it('chooses whom to support or oppose according to the strategy', () => {
     expect(said('reciprocal')).toEqual([{ kind: 'interact', to: people[1]!.publicKey, what: 'oppose' }])
     expect(said('cooperative')).toEqual([{ kind: 'interact', to: people[0]!.publicKey, what: 'support' }])
     expect(said('opportunistic')).toEqual([{ kind: 'interact', to: people[2]!.publicKey, what: 'support' }])
@@ -124,13 +124,13 @@ describe('strategies towards others (P025, D-06)', () => {
     expect(said('hermit', { memes: [seenMeme('a', '1')] })).toEqual([])
   })
 
-  it('P025: the reciprocal leave an ally that has turned against them, the loyal do not', () => {
+  it('leaves a distrustful ally under the reciprocal strategy but not under the loyal one', () => {
     const alliances = [alliance('a', '2', 'active')]
     expect(kinds(said('reciprocal', { alliances }))).toContain('break-alliance')
     expect(kinds(said('loyal', { alliances }))).not.toContain('break-alliance')
   })
 
-  it('P082: words come now and then, to one after another, and the answer to each meme once', () => {
+  it('spaces out gestures, rotates their recipients and reacts to each meme once', () => {
     const cycle = new SocialCycle()
     const config = configOf({}, { relationshipStrategy: 'cooperative' })
     const heard: string[] = []
@@ -141,15 +141,15 @@ describe('strategies towards others (P025, D-06)', () => {
   })
 })
 
-describe('memes of an agent (P018, P037, P057–P060)', () => {
+describe('SocialCycle memes', () => {
   const on = configOf({ enabled: true, qualityThreshold: 500 }, {})
 
-  it('P018, P037: one for the own block when it is on, none when it is off', () => {
+  it('attaches a meme to the agent\'s block only when memes are enabled', () => {
     expect(step(new SocialCycle(), on, moment(10))).toMatchObject([{ kind: 'meme', attach: true }])
     expect(step(new SocialCycle(), configOf({ enabled: false }, {}), moment(10))).toEqual([])
   })
 
-  it('is not made without a turn, nor while one waits, nor again at once', () => {
+  it('creates no meme without a turn, while one is pending, or too soon after the last', () => {
     expect(step(new SocialCycle(), on, moment(10, { hasTurn: false }))).toEqual([])
     expect(step(new SocialCycle(), on, moment(10, { memeWaits: true }))).toEqual([])
     const cycle = new SocialCycle()
@@ -157,22 +157,22 @@ describe('memes of an agent (P018, P037, P057–P060)', () => {
     expect(made.flatMap((count, i) => (count > 0 ? [i] : []))).toEqual([0, MEME_PAUSE, 2 * MEME_PAUSE])
   })
 
-  it('P019, P059: at the threshold it is attached, one below it is not', () => {
+  it('attaches a meme at the quality threshold but not below it', () => {
     expect(kinds(step(new SocialCycle(), on, moment(10), 500))).toEqual(['meme'])
     expect(step(new SocialCycle(), on, moment(10), 499)).toEqual([])
   })
 
-  it('P080: who has too little influence and no turn shares one with everybody', () => {
+  it('broadcasts a meme when the agent has low influence and no turn', () => {
     const weak = configOf({ enabled: true }, { influenceThreshold: 600 })
     expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 599 }))).toMatchObject([{ kind: 'meme', attach: false }])
     expect(step(new SocialCycle(), weak, moment(10, { hasTurn: false, influence: 600 }))).toEqual([])
   })
 })
 
-describe('influence (P073–P079)', () => {
+describe('SocialCycle influence', () => {
   const config = configOf({}, { influenceThreshold: 400 })
 
-  it('P073: every height is a look', () => {
+  it('updates its status at each new height and ignores a repeated height', () => {
     const cycle = new SocialCycle()
     for (const height of [4, 5, 9]) {
       step(cycle, config, moment(height, { influence: 100 * height }))
@@ -181,7 +181,7 @@ describe('influence (P073–P079)', () => {
     expect(step(cycle, config, moment(9))).toEqual([])
   })
 
-  it('P074, P075: at the threshold nothing changes, one below it does, and it is told', () => {
+  it('makes and logs an adjustment only when influence is below the threshold', () => {
     const after = (influence: number) => {
       const cycle = new SocialCycle()
       step(cycle, config, moment(20, { influence }))
@@ -191,7 +191,7 @@ describe('influence (P073–P079)', () => {
     expect(after(399)).toMatchObject({ counts: { adjustments: 1 }, told: [{ height: 20 }] })
   })
 
-  it('P076: three numbers, from reactions, alliances and opinions, and trust', () => {
+  it('measures effectiveness from reactions, alliances and opinions, and trust', () => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(20, { meanTrust: 100 }))
     const people = [person('1', 'lawful', { approvals: 3, rejections: 1 })]
@@ -214,8 +214,8 @@ describe('influence (P073–P079)', () => {
   })
 })
 
-describe('as a whole', () => {
-  it('the same history, the same life (F-34)', () => {
+describe('SocialCycle overall behaviour', () => {
+  it('produces the same intents and status from the same history', () => {
     const lived = () => {
       const cycle = new SocialCycle()
       const config = configOf(
@@ -230,7 +230,7 @@ describe('as a whole', () => {
     expect(lived()).toEqual(lived())
   })
 
-  it('is no flood: a few intents per height at most, whatever is offered', () => {
+  it('limits the intents per height however many offers arrive', () => {
     const alliances = Array.from({ length: 16 }, (_, i) => alliance(i.toString(16), '2', 'offered-to-me'))
     const config = configOf({ enabled: true, qualityThreshold: 0 }, { allianceFormation: true, relationshipStrategy: 'cooperative' })
     expect(step(new SocialCycle(), config, moment(10, { alliances, memes: [seenMeme('e', '1')] }))).toHaveLength(INTENTS_PER_HEIGHT)

@@ -1,8 +1,10 @@
 /**
- * One turn of an agent's social life per height: review alliances, look for allies, make a meme, react, say a word, see whether it helps. It returns intents; the node
- * signs and sends them like a person's. Block production asks nothing here and waits for nothing.
+ * Runs an agent's automatic social behaviour once per height: reviewing and proposing alliances,
+ * creating and reacting to memes, making gestures, and measuring the results. It returns intents,
+ * which the node signs and sends like the user's own. Block production never calls or waits for it.
  *
- * Everything is counted in heights and integers, and chance comes from the agent's key and the head: the same history gives the same life.
+ * The behaviour is deterministic: time is counted in heights, all values are integers, and
+ * randomness is derived from the agent's key and the head block.
  */
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
@@ -17,27 +19,36 @@ import type { PlainStrategy, Preference, Rewards } from './memeMaker'
 import { accepts, gestureOf, leaves } from './relations'
 import type { Chance, SocialMoment } from './view'
 
-/** Heights between two memes of one agent: a room of thirty then has some four per block at most. */
+/**
+ * The minimum interval between an agent's memes. It limits a room of 30 agents to about four memes
+ * per block.
+ */
 export const MEME_PAUSE = 8
-/** Heights between two words to somebody. */
+/** The initial interval between gestures (supporting or opposing another agent). */
 const GESTURE_PAUSE = 4
-/** Heights between two proposals. */
+/** The minimum interval between alliance proposals. */
 const PROPOSAL_PAUSE = 6
-/** Heights for which somebody who did not sign is not asked again. */
+/** How long the agent waits before proposing to the same candidate again. */
 const ASK_AGAIN = 64
-/** Heights between two changes of strategy: as long as it takes to see what the last one did. */
+/**
+ * The minimum interval between strategy adjustments, long enough to see the effect of the previous
+ * one.
+ */
 const ADJUSTMENT_PAUSE = 16
-/** By how much an adjustment lowers what is asked of an ally, milli. */
+/** How much one adjustment lowers the compatibility required of an ally. */
 const LOWER_BY = 50
-/** Where that stops: half of what there is. */
+/** Adjustments never lower the required compatibility below this value, in permille. */
 const LEAST_ASKED = 500
-/** What an agent may want at one height: it is no flood. */
+/** Limits the intents per height so that an agent cannot flood the network. */
 export const INTENTS_PER_HEIGHT = 4
-/** Lines for the person that are kept. */
+/** The number of activity log entries retained for the user. */
 const TOLD_KEPT = 20
-/** Own memes whose strategy is remembered: a history as long as all others. */
+/**
+ * The number of the agent's own memes whose strategy is retained. It matches the length of the
+ * other histories.
+ */
 const MADE_KEPT = 100
-/** Offers and memes that were answered. */
+/** The number of answered offers and memes whose ids are retained. */
 const ANSWERED_KEPT = 512
 
 export class SocialCycle {
@@ -53,23 +64,32 @@ export class SocialCycle {
   #memes = 0
   #adjustments = 0
   #influence = 0
-  /** Heights at which an alliance was proposed, and at which a proposed one was there. */
+  /**
+   * The heights at which this agent proposed an alliance, and at which one of its proposals became
+   * active.
+   */
   #proposals: number[] = []
   #acceptances: number[] = []
   #active = new Set<string>()
   #answered = new Set<string>()
-  /** Whom it asked last, by key: height. */
+  /** The height of the latest proposal to each candidate, by public key. */
   #asked = new Map<string, number>()
   #trustThen: { height: number; trust: number }[] = []
-  /** Heights at which memes were made: their ids are not known before the chain has them. */
+  /**
+   * The agent's memes, recorded by creation height because their ids are not known until they are
+   * on the chain.
+   */
   #made: { height: number; strategy: PlainStrategy }[] = []
   #effectiveness: Effectiveness = { meme: 0, social: 0, relationship: 0 }
   #preferences: readonly Preference[] = []
   #told: ToldLine[] = []
 
   /**
-   * Call once per height. @param qualityOf as in `makeMeme`. @param silent a script decides in its place
-   * @returns intents, the most important first, at most INTENTS_PER_HEIGHT
+   * Advances the cycle. Call it once per height.
+   * @param qualityOf see `makeMeme`
+   * @param observeOnly true to update the measurements without acting, because a script decides
+   *   instead
+   * @returns at most `MAX_INTENTS_PER_HEIGHT` intents, most important first
    */
   step(config: ProducerConfig, moment: SocialMoment, chance: Chance, qualityOf: (draft: MemeDraft) => number | null, silent = false): TransactionIntent[] {
     if (moment.height <= this.#at) return []
@@ -80,7 +100,8 @@ export class SocialCycle {
     if (silent) return []
     this.#adjust(config, moment)
     const intents = this.#reviewAlliances(config, moment)
-    // Each remembers what it has done, so who finds no room is not asked: its turn comes at the next height.
+    // Each action records that it has run, so it is called only if its intent fits. A skipped
+    // action runs at the next height.
     const others = [
       () => this.#attachMeme(config, moment, chance, qualityOf),
       () => this.#propose(config, moment),
@@ -91,7 +112,10 @@ export class SocialCycle {
     return intents
   }
 
-  /** What it has given its answer to, so that it does not answer twice while the first answer waits for a block. */
+  /**
+   * Records an answered id, so that the agent does not answer again while its first answer is
+   * pending.
+   */
   #note(id: string): void {
     this.#answered.add(id)
     for (const oldest of this.#answered) if (this.#answered.size > ANSWERED_KEPT) this.#answered.delete(oldest)
@@ -101,9 +125,12 @@ export class SocialCycle {
     this.#told = [...this.#told, { height: this.#at, text }].slice(-TOLD_KEPT)
   }
 
-  // ---------------------------------------------------------------------------------------------------------------- alliances
+  // ------------------------------------------------------------------------------------- alliances
 
-  /** Offers are answered, what has ended is told, what has gone bad is left. */
+  /**
+   * Logs alliances that started or ended, answers offers, and leaves an alliance that the strategy
+   * no longer wants.
+   */
   #reviewAlliances(config: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     const now = new Set(moment.alliances.filter(({ state }) => state === 'active').map(({ id }) => id))
     for (const id of this.#active) if (!now.has(id)) this.#tell('An alliance has ended.')
@@ -129,14 +156,17 @@ export class SocialCycle {
     return intents
   }
 
-  /** At most one offer at a time, to the best candidate who suits and has the influence. */
+  /**
+   * Proposes to the best candidate with enough compatibility and influence. Only one offer is open
+   * at a time.
+   */
   #propose({ social, meme: { targetPersonalities } }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (!social.allianceFormation || social.relationshipStrategy === 'hermit') return []
     if (moment.height - this.#proposedAt < PROPOSAL_PAUSE || moment.alliances.some(({ state }) => state === 'offered-by-me')) return []
     for (const [key, height] of this.#asked) if (height + ASK_AGAIN <= moment.height) this.#asked.delete(key)
     const taken = new Set([...moment.alliances.flatMap(({ others }) => others), ...this.#asked.keys()])
     const candidates = moment.people
-      // Whom memes are made for is also whom allies are looked for among.
+      // The target personalities for memes also restrict the choice of allies.
       .filter(({ personality: { type } }) => targetPersonalities.length === 0 || (type !== 'custom' && targetPersonalities.includes(type)))
       .filter(({ influence }) => influence >= social.influenceThreshold)
       .filter(({ personality }) => compatibility(moment.personality, personality) > this.#asks)
@@ -150,11 +180,12 @@ export class SocialCycle {
     return [{ kind: 'propose-alliance', members: [best.candidate.publicKey], purpose: 'blockProduction', label: '', terms: best.terms }]
   }
 
-  // -------------------------------------------------------------------------------------------------------------------- memes
+  // ----------------------------------------------------------------------------------------- memes
 
-  /** Into the own next block, when there is one in sight. */
+  /** Creates a meme and, if the agent has a turn, attaches it to the agent's next block. */
   #attachMeme(config: ProducerConfig, moment: SocialMoment, chance: Chance, qualityOf: (draft: MemeDraft) => number | null): TransactionIntent[] {
-    // Who has too little influence and no turn shares one with everybody instead; the next block takes it.
+    // An agent with low influence and no turn broadcasts the meme instead, for the next proposer to
+    // include.
     const wanted = moment.hasTurn || moment.influence < config.social.influenceThreshold
     if (!config.meme.enabled || !wanted || moment.memeWaits || moment.height - this.#memeAt < MEME_PAUSE) return []
     const view = { moment, preferences: this.#preferences, chance }
@@ -167,7 +198,10 @@ export class SocialCycle {
     return [{ kind: 'meme', draft: made.draft, attach: moment.hasTurn }]
   }
 
-  /** What each strategy's memes earned; the meme of a height is the first own one that came after it was made. */
+  /**
+   * Sums the reactions that each strategy's memes received. A history entry is matched to the
+   * agent's first on-chain meme after the entry's height.
+   */
   #rewards({ memes }: SocialMoment): Rewards {
     const rewards = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Record<
       PlainStrategy,
@@ -181,7 +215,7 @@ export class SocialCycle {
     return rewards
   }
 
-  /** One reaction at a time, to the newest meme that it has not answered yet. */
+  /** Reacts to the newest meme that the agent has not answered yet, at most once per height. */
   #react({ social }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (social.relationshipStrategy === 'hermit') return []
     const meme = moment.memes.find(({ mine, answered, id }) => !mine && !answered && !this.#answered.has(id))
@@ -191,7 +225,7 @@ export class SocialCycle {
     return [{ kind: 'react', meme: meme.id, reaction: reactionTo(moment.personality, { quality: meme.quality, relevance: meme.relevance, trust }) }]
   }
 
-  // ---------------------------------------------------------------------------------------------------------------- influence
+  // ------------------------------------------------------------------------------------- influence
 
   #gesture({ social }: ProducerConfig, moment: SocialMoment): TransactionIntent[] {
     if (moment.height - this.#gestureAt < this.#pause) return []
@@ -214,7 +248,7 @@ export class SocialCycle {
     }
   }
 
-  /** The part that does least is done otherwise. */
+  /** While the agent's influence is below the threshold, adjusts its least effective behaviour. */
   #adjust(config: ProducerConfig, moment: SocialMoment): void {
     if (moment.influence >= config.social.influenceThreshold || moment.height - this.#adjustedAt < ADJUSTMENT_PAUSE) return
     this.#adjustedAt = moment.height

@@ -1,19 +1,25 @@
-/** Is what an agent does any good? Three numbers over the last WINDOW heights, milli-units, and what is changed when its influence is too small. */
+/**
+ * Measures how well an agent's social behaviour has worked recently, as three scores in permille.
+ * An agent with low influence adjusts the behaviour with the lowest score.
+ */
 import type { SocialMoment } from './view'
 
-/** Heights that are looked back on. */
+/** The number of recent heights that the scores cover. */
 export const WINDOW = 32
 
 export interface Effectiveness {
-  /** Mean of what a meme of this agent earned by reactions: a love 1000, a like 500, a dislike −700. */
+  /** The mean reaction points per meme of this agent. See `REACTION_POINTS`. */
   readonly meme: number
-  /** Accepted of the alliances that it proposed, and approvals of the opinions on its blocks, in equal parts. */
+  /**
+   * The mean of two rates: accepted alliance proposals, and approving opinions on this agent's
+   * blocks.
+   */
   readonly social: number
-  /** Change of the mean trust in it. */
+  /** The change in other agents' mean trust in this agent. */
   readonly relationship: number
 }
 
-/** What each reaction says of a meme, thousandths. */
+/** The points that a meme earns for each reaction. */
 const REACTION_WORTH = { love: 1000, like: 500, neutral: 0, dislike: -700 } as const
 
 export function memeEffectiveness({ memes, height }: SocialMoment): number {
@@ -27,7 +33,11 @@ export function memeEffectiveness({ memes, height }: SocialMoment): number {
   return Math.trunc(earned / own.length)
 }
 
-/** @param proposed and accepted: alliances of this agent within the window */
+/**
+ * Averages the agent's alliance acceptance rate and block approval rate.
+ * @param proposed the number of alliances that the agent proposed within the window
+ * @param accepted the number of its proposals that were accepted within the window
+ */
 export function socialEffectiveness({ people }: SocialMoment, proposed: number, accepted: number): number {
   const approvals = people.reduce((sum, person) => sum + person.approvals, 0)
   const opinions = approvals + people.reduce((sum, person) => sum + person.rejections, 0)
@@ -35,7 +45,7 @@ export function socialEffectiveness({ people }: SocialMoment, proposed: number, 
   return Math.floor((share(accepted, proposed) + share(approvals, opinions)) / 2)
 }
 
-/** Which of the three does least; of equal ones the first. */
+/** Returns the area with the lowest score. Ties go to `meme`, then to `social`. */
 export function weakest({ meme, social, relationship }: Effectiveness): keyof Effectiveness {
   if (meme <= social && meme <= relationship) return 'meme'
   return social <= relationship ? 'social' : 'relationship'

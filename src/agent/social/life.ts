@@ -1,9 +1,9 @@
-/** What an agent's social life is, for the person whose agent it is. */
+/** The status of an agent's automatic social behaviour, as shown to the user. */
 import type { MemeStrategy } from '../config/config'
 import type { Effectiveness } from './effectiveness'
 import type { Preference } from './memeMaker'
 
-/** One thing that happened, for the person. */
+/** One entry in the agent's activity log. */
 export interface ToldLine {
   readonly height: number
   readonly text: string
@@ -12,10 +12,10 @@ export interface ToldLine {
 export interface SocialLife {
   readonly influence: number
   readonly threshold: number
-  /** Height of the last look. */
+  /** The height at which the status was last updated. */
   readonly at: number
   readonly effectiveness: Effectiveness
-  /** What is done now; it departs from the configuration where an adjustment says so. */
+  /** The settings in effect, which differ from the initial ones after an adjustment. */
   readonly memeStrategy: MemeStrategy
   readonly asksOfAllies: number
   readonly gesturePause: number

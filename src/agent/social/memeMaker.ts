@@ -1,6 +1,7 @@
 /**
- * Memes that an agent makes by itself. A draft is a function of configuration, preferences and chance, so that the same moment gives the same meme; what it is
- * worth is computed by the chain's own rule, and one that is not worth the threshold is not shown to anybody.
+ * Generates an agent's automatic memes. A draft depends only on the configuration, the audience and
+ * the seeded random source, so the same inputs give the same meme. Drafts are scored with the
+ * chain's own quality rule, and those below the threshold are discarded.
  */
 import type { MemeContentView, MemeDraft, MemeLayer } from '../../bridge/memes'
 import { MAX_MEME_TAGS, MAX_MEME_TARGETS } from '../../core/limits'
@@ -8,11 +9,14 @@ import type { PersonalityType } from '../../core/taste/personalities'
 import type { MemeStrategy, ProducerConfig } from '../config/config'
 import type { Chance, Person, SeenMeme, SocialMoment } from './view'
 
-/** Drafts that are tried before the agent does without. */
+/** The number of drafts to try before giving up. */
 export const MEME_ATTEMPTS = 6
-/** Of the page's templates; a page that does not know one draws a placeholder. */
+/**
+ * The number of templates in the page. A page draws a placeholder for a template that it does not
+ * know.
+ */
 const TEMPLATES = 10
-/** How many stickers the page has. */
+/** The number of stickers in the page. */
 const STICKERS = 18
 
 export interface Preference {
@@ -23,7 +27,10 @@ export interface Preference {
   readonly rejections: number
 }
 
-/** Whom a meme could please: the validators, or where targets are configured those among all who are of these kinds. */
+/**
+ * Returns the audience for a meme: all agents with a target personality if targets are configured,
+ * or else the validators.
+ */
 export function preferencesOf({ meme: { targetPersonalities } }: ProducerConfig, { people }: SocialMoment): Preference[] {
   const wanted = people.filter(({ personality: { type }, validator }) =>
     targetPersonalities.length === 0 ? validator : type !== 'custom' && targetPersonalities.includes(type)
@@ -31,7 +38,7 @@ export function preferencesOf({ meme: { targetPersonalities } }: ProducerConfig,
   return wanted.map(({ publicKey, name, personality, approvals, rejections }) => ({ publicKey, name, personality: personality.type, approvals, rejections }))
 }
 
-/** What each kind smiles about: two lines, and tags. */
+/** A two-line joke and tags for each personality type. */
 const LINES: Record<PersonalityType, { top: string; bottom: string; tags: readonly string[] }> = {
   lawful: { top: 'I read the rules', bottom: 'all of them', tags: ['rules', 'order'] },
   neutral: { top: 'Both sides have a point', bottom: 'I have a block', tags: ['calm', 'middle'] },
@@ -45,7 +52,10 @@ const LINES: Record<PersonalityType, { top: string; bottom: string; tags: readon
 }
 const KINDS = Object.keys(LINES) as PersonalityType[]
 
-/** By what it says, and how many layers it has then: a person who remixes one adds or changes something. */
+/**
+ * A text pattern and layer count for each kind of generated meme. A user who remixes such a meme
+ * normally changes one of the two.
+ */
 const SIGNATURES: readonly (readonly [says: RegExp, layers: number])[] = [
   [
     new RegExp(
@@ -60,7 +70,10 @@ const SIGNATURES: readonly (readonly [says: RegExp, layers: number])[] = [
   [/^untitled \d{3}$/, 4]
 ]
 
-/** Whether an agent has made this by itself, as far as the meme shows it: the chain does not say who sat at the keyboard. */
+/**
+ * Guesses from the content whether a meme was generated automatically. The chain does not record
+ * whether a human made it.
+ */
 export const isAutomatic = (content: MemeContentView | null): boolean =>
   content?.format === 'picture' &&
   content.picture.layers.some(
@@ -79,7 +92,10 @@ function picture(template: number, layers: MemeLayer[], ground: number, rest: Pa
   return { content: { format: 'picture', picture: { template, ground, layers } }, caption: '', tags: [], references: [], targets: [], ...rest }
 }
 
-/** The kind that most of the audience is of, weighed by how little it liked this agent's blocks: those are the ones to win. Of equal ones the first of the list. */
+/**
+ * Returns the most common personality type in the audience. Agents that rejected this agent's
+ * blocks count extra, because they are the ones to win over. Ties go to the earlier type.
+ */
 function audienceKind(preferences: readonly Preference[], chance: Chance): PersonalityType {
   if (preferences.length === 0) return KINDS[chance('kind', KINDS.length)]!
   const weight = (kind: PersonalityType): number =>
@@ -92,7 +108,7 @@ function best(memes: readonly SeenMeme[]): SeenMeme | null {
   return memes.filter(({ mine }) => !mine).reduce<SeenMeme | null>((found, meme) => (found === null || worth(meme) > worth(found) ? meme : found), null)
 }
 
-/** The tags that are heard most, the most frequent first; of equal ones by the alphabet. */
+/** Returns up to `max` tags, most frequent first, with ties in alphabetical order. */
 export function trendingTags(air: readonly string[], most: number): string[] {
   const counts = new Map<string, number>()
   for (const tag of air) counts.set(tag, (counts.get(tag) ?? 0) + 1)
@@ -111,15 +127,18 @@ export interface MakerView {
 export type PlainStrategy = Exclude<MemeStrategy, 'adaptive'>
 export const PLAIN_STRATEGIES: readonly PlainStrategy[] = ['template', 'targeted', 'trending', 'remix', 'experimental']
 
-/** Each strategy makes something else of the same moment. @returns null where there is nothing to make it of */
+/** One generator per strategy. A generator returns null if it has no material to work from. */
 const MAKERS: Record<PlainStrategy, (view: MakerView) => MemeDraft | null> = {
-  /** A known picture with a known joke. */
+  /** Puts a random stock joke on a random template. */
   template({ moment, chance }) {
     const { top, bottom, tags } = LINES[KINDS[chance('line', KINDS.length)]!]
     const layers = [textLayer(top, 130, chance, 'top'), textLayer(`${bottom} #${moment.height + 1}`, 870, chance, 'bottom')]
     return picture(1 + chance('template', TEMPLATES), layers, chance('ground', 16), { tags: tags.slice(0, MAX_MEME_TAGS) })
   },
-  /** For somebody, and with the tags that are in the air as far as there is room. */
+  /**
+   * Uses the joke for the audience's main personality type and fills any spare tag slots with
+   * trending tags.
+   */
   targeted({ moment, preferences, chance }) {
     const kind = audienceKind(preferences, chance)
     const { top, bottom, tags } = LINES[kind]
@@ -131,7 +150,7 @@ const MAKERS: Record<PlainStrategy, (view: MakerView) => MemeDraft | null> = {
     const words = [...new Set([...tags, ...trendingTags(moment.air, MAX_MEME_TAGS)])].slice(0, MAX_MEME_TAGS)
     return picture(1 + chance('template', TEMPLATES), layers, chance('ground', 16), { tags: words, targets })
   },
-  /** What everybody talks about. */
+  /** Builds the text from the trending tags. */
   trending({ moment, chance }) {
     const tags = trendingTags(moment.air, MAX_MEME_TAGS)
     if (tags.length === 0) return null
@@ -141,7 +160,7 @@ const MAKERS: Record<PlainStrategy, (view: MakerView) => MemeDraft | null> = {
     ]
     return picture(1 + chance('template', TEMPLATES), layers, chance('ground', 16), { tags })
   },
-  /** An answer to the best one lately. */
+  /** Responds to the best recent meme by another agent. */
   remix({ moment, chance }) {
     const parent = best(moment.memes)
     if (parent === null) return null
@@ -158,7 +177,7 @@ const MAKERS: Record<PlainStrategy, (view: MakerView) => MemeDraft | null> = {
     const tags = [...new Set([...parent.tags, ...trendingTags(moment.air, MAX_MEME_TAGS)])].slice(0, MAX_MEME_TAGS)
     return picture(1 + chance('template', TEMPLATES), layers, chance('ground', 16), { references: [parent.id], tags })
   },
-  /** Anything within the bounds: a drawing by chance. */
+  /** Draws random strokes on a blank canvas. */
   experimental({ moment, chance }) {
     const strokes = Array.from({ length: 3 }, (_, i): MemeLayer => ({
       kind: 'stroke',
@@ -174,13 +193,13 @@ const MAKERS: Record<PlainStrategy, (view: MakerView) => MemeDraft | null> = {
   }
 }
 
-/** What is known of each strategy by the reactions to its memes: points, and how many memes. */
+/** The total reaction points and the number of memes for each strategy. */
 export type Rewards = Readonly<Record<PlainStrategy, { readonly points: number; readonly memes: number }>>
 
-/** How often, in a thousand, the adaptive one tries another than the best (ε). */
+/** How often the adaptive strategy explores by picking a strategy at random (ε). */
 const EXPLORE_MILLI = 200
 
-/** The adaptive strategy: an ε-greedy bandit; whoever was never tried comes first. */
+/** Picks a strategy with an ε-greedy bandit. Untried strategies are picked first. */
 export function chooseArm(rewards: Rewards, chance: Chance): PlainStrategy {
   const untried = PLAIN_STRATEGIES.find(name => rewards[name].memes === 0)
   if (untried !== undefined) return untried
@@ -193,13 +212,15 @@ export interface MadeMeme {
   readonly draft: MemeDraft
   readonly strategy: PlainStrategy
   readonly quality: number
-  /** Which draft it was, from 1. */
+  /** The 1-based number of the draft that was accepted. */
   readonly attempt: number
 }
 
 /**
- * @param qualityOf the chain's own rule on the state at the head; null for what cannot be published
- * @returns null: no draft was worth the threshold
+ * Generates drafts until one reaches the quality threshold.
+ * @param qualityOf applies the chain's quality rule to the head state, and returns null for a draft
+ *   that cannot be published
+ * @returns the meme, or null if no draft reached the threshold
  */
 export function makeMeme(
   { qualityThreshold }: ProducerConfig['meme'],
@@ -211,7 +232,7 @@ export function makeMeme(
   const first = strategy === 'adaptive' ? chooseArm(rewards, view.chance) : strategy
   for (let attempt = 1; attempt <= MEME_ATTEMPTS; attempt++) {
     const chance: Chance = (label, below) => view.chance(`meme ${attempt} ${label}`, below)
-    // The adaptive one tries its other arms, too; the others stay what they are.
+    // The adaptive strategy moves to the next strategy on each retry. The others retry themselves.
     const arm = strategy === 'adaptive' ? PLAIN_STRATEGIES[(PLAIN_STRATEGIES.indexOf(first) + attempt - 1) % PLAIN_STRATEGIES.length]! : first
     const draft = MAKERS[arm]({ ...view, chance })
     const quality = draft === null ? null : qualityOf(draft)

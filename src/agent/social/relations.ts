@@ -1,11 +1,14 @@
-/** How an agent treats the others: whom it supports or opposes, whose offers it takes, and which alliances it leaves. Pure. */
+/**
+ * Implements the relationship strategies as pure functions: whom an agent supports or opposes,
+ * which offers it accepts and which alliances it leaves.
+ */
 import { ACCEPT_ABOVE, compatibility, PROPOSE_ABOVE } from '../allies'
 import type { ProducerConfig, RelationshipStrategy } from '../config/config'
 import type { Person, SeenAlliance, SocialMoment } from './view'
 
-/** Trust below which the reciprocal answer in kind. */
+/** A reciprocal agent opposes an agent whose trust in it is below this value. */
 const SLIGHTED = -100
-/** Trust below which they leave an alliance. */
+/** A reciprocal agent leaves an alliance with an agent whose trust in it is below this value. */
 const BETRAYED = -250
 
 export interface Gesture {
@@ -21,7 +24,10 @@ function most(people: readonly Person[], worth: (person: Person) => number): Per
 
 const allies = ({ alliances }: SocialMoment): Set<string> => new Set(alliances.filter(({ state }) => state === 'active').flatMap(({ others }) => others))
 
-/** One small word per turn to speak; null: nothing to say to anybody. @param turn counts this agent's gestures, so that nobody hears it twice in a row */
+/**
+ * Returns the agent's next gesture, or null if it has none to make.
+ * @param gestureCount the number of gestures made so far, used to rotate through recipients
+ */
 export function gestureOf(strategy: RelationshipStrategy, moment: SocialMoment, turn: number): Gesture | null {
   const { people } = moment
   const friends = people.filter(({ publicKey }) => allies(moment).has(publicKey))
@@ -53,7 +59,10 @@ export function gestureOf(strategy: RelationshipStrategy, moment: SocialMoment, 
   }
 }
 
-/** What compatibility an agent of this strategy wants before it signs, milli; Infinity: never. */
+/**
+ * Returns the compatibility, in permille, that an offer must exceed under this strategy. Infinity
+ * means that no offer is accepted.
+ */
 function acceptsAbove(strategy: RelationshipStrategy): number {
   return {
     reciprocal: ACCEPT_ABOVE,
@@ -65,7 +74,10 @@ function acceptsAbove(strategy: RelationshipStrategy): number {
   }[strategy]
 }
 
-/** @returns false: it declines. An opportunist takes whoever is weightier than itself. */
+/**
+ * Returns true if the agent accepts the offer. An opportunistic agent accepts any proposer with
+ * more influence than its own.
+ */
 export function accepts({ social }: ProducerConfig, moment: SocialMoment, { proposer }: SeenAlliance): boolean {
   const other = byKey(moment, proposer)
   if (!social.allianceFormation || other === null) return false
@@ -73,7 +85,10 @@ export function accepts({ social }: ProducerConfig, moment: SocialMoment, { prop
   return compatibility(moment.personality, other.personality) > acceptsAbove(social.relationshipStrategy) && other.influence >= social.influenceThreshold
 }
 
-/** An alliance that an agent of this strategy has had enough of. The loyal and the cooperative keep theirs to the end. */
+/**
+ * Returns an active alliance that the agent wants to leave, or null. Only reciprocal and
+ * opportunistic agents leave early.
+ */
 export function leaves(strategy: RelationshipStrategy, moment: SocialMoment): SeenAlliance | null {
   const active = moment.alliances.filter(({ state }) => state === 'active')
   const any = (bad: (person: Person) => boolean) =>

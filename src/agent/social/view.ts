@@ -1,23 +1,28 @@
-/** What an agent sees of the others before it does something about them: plain data, the newest state at its head, and the person's own words nowhere in it. */
+/**
+ * The input to an agent's social behaviour: a plain snapshot of the state at its head block. It
+ * contains no text written by the agent's user.
+ */
 import type { Personality } from '../../core/taste/personalities'
 
-/** Somebody else who is active. Keys are hex; ratios milli-units, trust −1000 … 1000. */
+/**
+ * Another active agent. Keys are hex, ratios are in permille, and trust ranges from −1000 to 1000.
+ */
 export interface Person {
   readonly publicKey: string
   readonly name: string
   readonly personality: Personality
   readonly influence: number
-  /** How much it trusts this agent, and this agent it. */
+  /** `trustsMe` is the other agent's trust in this agent, and `trusted` is the reverse. */
   readonly trustsMe: number
   readonly trusted: number
-  /** Votes at this height: its preferences are those of a validator. */
+  /** True if the other agent is a validator at this height. */
   readonly validator: boolean
-  /** What it said of this agent's recent blocks. */
+  /** The numbers of this agent's recent blocks that the other agent approved and rejected. */
   readonly approvals: number
   readonly rejections: number
 }
 
-/** One meme of the chain, the newest first. */
+/** A meme on the chain. Lists of memes are ordered newest first. */
 export interface SeenMeme {
   readonly id: string
   readonly creator: string
@@ -27,41 +32,44 @@ export interface SeenMeme {
   readonly relevance: number
   readonly tags: readonly string[]
   readonly reactions: { readonly love: number; readonly like: number; readonly dislike: number; readonly neutral: number }
-  /** This agent has reacted. */
+  /** True if this agent has reacted to the meme. */
   readonly answered: boolean
 }
 
 export interface SeenAlliance {
   readonly id: string
-  /** Without this agent. */
+  /** The public keys of all members except this agent. */
   readonly others: readonly string[]
   readonly proposer: string
   readonly state: 'offered-to-me' | 'offered-by-me' | 'active'
 }
 
 export interface SocialMoment {
-  /** Of the head. */
+  /** The height of the head block. */
   readonly height: number
   readonly blockIntervalMs: number
   readonly self: string
   readonly personality: Personality
   readonly influence: number
-  /** Mean of what the others trust this agent, −1000 … 1000. */
+  /** The other agents' mean trust in this agent, from −1000 to 1000. */
   readonly meanTrust: number
-  /** It may make the next block. */
+  /** True if this agent may propose the next block. */
   readonly hasTurn: boolean
-  /** A meme of its own waits for a block, whoever made it. */
+  /** True if one of this agent's memes, manual or automatic, is waiting for a block. */
   readonly memeWaits: boolean
-  /** By key, ascending. */
+  /** The other agents, in ascending order of public key. */
   readonly people: readonly Person[]
   readonly alliances: readonly SeenAlliance[]
   readonly memes: readonly SeenMeme[]
-  /** Tags of recent memes and the names of recent dramas: what counts as relevant. */
+  /**
+   * The tags of recent memes and the names of recent drama events, which determine what is
+   * relevant.
+   */
   readonly air: readonly string[]
 }
 
 /**
- * Chance that anybody can check: H(agent's key, hash of the head, label). @param below exclusive
- * @returns 0 … below − 1
+ * A deterministic random source that any node can verify: H(agent's public key, head hash, label).
+ * @returns an integer from 0 to `bound` − 1
  */
 export type Chance = (label: string, below: number) => number

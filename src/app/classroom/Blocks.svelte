@@ -4,12 +4,15 @@
   import { classText as c } from '../i18n/classroom'
   import { markAt } from '../marks/marks'
 
-  /** A chain from left to right: each block with the face of who made it, a double frame once it is final. */
+  /**
+   * Shows a chain from left to right. Each block carries its proposer's avatar and gets a double
+   * border once it is final. `firstLabel` adds a labelled final block at the start.
+   */
   let { board, blocks, first = null }: { board: ClassBoard; blocks: readonly ClassBlock[]; first?: string | null } = $props()
   const makerOf = (maker: string) => [board.server, ...board.pupils].find(({ publicKey }) => publicKey === maker)
 </script>
 
-<!-- A region that scrolls must be reachable by keyboard. -->
+<!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ol aria-label={c.chain} tabindex="0">
   {#if first !== null}<li class="final all"><strong>{first}</strong><span class="state">✓ {c.final}</span></li>{/if}

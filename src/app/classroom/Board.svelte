@@ -9,13 +9,20 @@
   import Result from './Result.svelte'
   import WayIn from './WayIn.svelte'
 
-  /** What hangs on the wall: question, way in and class never leave their places. `left`: of the experiment that goes on, ms; `notice`: why this is not the room of now. */
+  /**
+   * The projector view of a class. The question, the join instructions and the students keep fixed
+   * positions. `remainingMs` is the time left in the running experiment, and `notice` explains why
+   * the board is not live.
+   */
   let { board, left = null, notice = null }: { board: ClassBoard; left?: number | null; notice?: string | null } = $props()
   const words = $derived(headline(board))
   const here = $derived(board.pupils.filter(({ state }) => state !== 'gone'))
   const isIdle = $derived(!board.question && !board.outcome && !board.experiment && !board.isOver)
   const isEmpty = $derived(isIdle && here.length === 0)
-  /** So few leave room for a code that is read from further away. */
+  /**
+   * Up to this many students leave enough space for a larger QR code, which scans from further
+   * away.
+   */
   const ROOMY = 15
   const isOpen = $derived(board.question !== null && board.question.counts === null && board.outcome === null)
 </script>
@@ -55,7 +62,10 @@
 </div>
 
 <style>
-  /* One em is a sixteenth of a narrow wall's eightieth part: all of it grows with the projector. */
+  /*
+   * One em is an eightieth of the width of a 16:9 screen, so the whole view scales with the
+   * projector.
+   */
   .wall {
     display: grid;
     grid-template-rows: auto minmax(0, 1fr);

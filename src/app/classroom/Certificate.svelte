@@ -5,13 +5,13 @@
   import { classText as c } from '../i18n/classroom'
   import MemeImage from '../screens/memes/MemeImage.svelte'
 
-  /** What somebody did in class, to read and to print. */
+  /** A printable summary of what the student did in class. */
   let { board, guessed }: { board: ClassBoard; guessed: { right: number; all: number } } = $props()
   const { session } = useApp()
   const { student: s } = c
-  /** Pictures that fit into two rows of a page. */
+  /** This many memes fit into two rows on a printed page. */
   const SHOWN = 8
-  /** A class makes some hundred memes. */
+  /** The most result pages to fetch, which covers the few hundred memes that a class creates. */
   const MAX_PAGES = 20
   const me = $derived(session.node.me)
   let memes = $state.raw<readonly MemeView[]>([])
@@ -68,7 +68,7 @@
     grid-template-columns: repeat(auto-fill, minmax(7rem, 1fr));
     gap: var(--gap-2);
   }
-  /* The page of a class at its end is what is printed of it. */
+  /* Print only the summary, without the rest of the page or the buttons. */
   @media print {
     :global(body:has(.certificate) > :not(main)),
     :global(main:has(.certificate) > :not(:has(.certificate))),

@@ -10,16 +10,19 @@
   import TeacherScreen from './TeacherScreen.svelte'
   import WindBack from './WindBack.svelte'
 
-  /** Everything of a class that is no node: the wall (`#/class`), the teacher's screen (`#/class/teacher=…`), and looking back (`#/class/past`). */
+  /**
+   * The class pages that run without a node: the projector view (`#/class`), the teacher's screen
+   * (`#/class/teacher=…`) and the replay (`#/class/past`).
+   */
   let { hash }: { hash: string } = $props()
-  // The address of a page does not change while it is open.
+  // The hash does not change while this page is open.
   // svelte-ignore state_referenced_locally
   const secret = /\/teacher=([\w-]+)/.exec(hash)?.[1] ?? null
   // svelte-ignore state_referenced_locally
   const view = secret !== null ? 'teacher' : hash.includes('/past') ? 'past' : 'wall'
   const line = view === 'past' ? null : new ClassLine(secret)
   const past = new Past()
-  /** Countdowns are told in whole seconds, ms. */
+  /** How often the clock updates. Countdowns show whole seconds, so twice a second is enough. */
   const TICK_MS = 500
   let clock = $state(Date.now())
   let at = $state<number | null>(null)
@@ -34,7 +37,7 @@
   const now = $derived(clock + (line?.aheadMs ?? 0))
   const woundTo = $derived(line?.board?.woundTo ?? null)
   $effect(() => {
-    // The frames of a wall are fetched when they are wanted.
+    // The projector view fetches the history only when the teacher rewinds.
     if (view === 'past' || (view === 'wall' && woundTo !== null)) void past.fetch()
   })
   const last = $derived(past.frames.at(-1)?.at ?? now)

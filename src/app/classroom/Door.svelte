@@ -1,5 +1,8 @@
 <script module lang="ts">
-  /** Outlives a start that this name was refused for. */
+  /**
+   * Module state, so that the typed name survives a start that failed because the name was
+   * rejected.
+   */
   let name = $state('')
 </script>
 
@@ -11,11 +14,15 @@
   import { rememberNamedIn } from './namedIn'
   import { meet, sayName } from './pupilLine.svelte'
 
-  /** Whoever arrives while there is a class is asked for a name first, and is called so by everybody. */
+  /**
+   * The form for joining while a class is running. It asks for the name that the class will see.
+   */
   const { session } = useApp()
   let board = $state.raw<ClassBoard | null>(null)
   const ANSWER_MS = 5000
-  /** A name on the chain has 32, and the second Anna needs some more. */
+  /**
+   * The chain allows 32 bytes for a name. Four are reserved for the number added to a duplicate.
+   */
   const MAX_BYTES = 28
 
   async function look(): Promise<void> {
@@ -26,11 +33,11 @@
     if (board) session.tab.prepare()
   }
   $effect(() => {
-    // No server, no class.
+    // If the request fails, there is no class and the form stays hidden.
     void look().catch(() => undefined)
   })
 
-  /** Two Annas are Anna and Anna 2. */
+  /** Appends a number if the name is taken, so that a second Anna becomes "Anna 2". */
   function unlike(wanted: string): string {
     const taken = new Set(board?.pupils.map(pupil => pupil.name))
     let found = wanted
@@ -39,10 +46,10 @@
   }
   async function join(event: SubmitEvent) {
     event.preventDefault()
-    // Somebody may have taken the name while it was typed.
+    // Another student may have taken the name while it was being typed.
     await look().catch(() => undefined)
     if (board) rememberNamedIn(board.networkId)
-    // What says hello to the class comes while the node starts.
+    // Load the code that connects to the class while the node is starting.
     void import('../components/Notices.svelte').catch(() => undefined)
     const called = unlike(name.trim())
     void session.tab.join(null, called)

@@ -4,7 +4,10 @@
   import Blocks from './Blocks.svelte'
   import Pupils from './Pupils.svelte'
 
-  /** A split room: what each half has, what it can do, and why it can do no more. */
+  /**
+   * Shows both halves of a partitioned room, with their blocks, their students and whether they
+   * have a quorum.
+   */
   let { board, halves }: { board: ClassBoard; halves: readonly [Half, Half] } = $props()
   const SHOWN = 3
 </script>

@@ -4,7 +4,10 @@
   import { classText as c } from '../i18n/classroom'
   import { headline } from './reading'
 
-  /** On the page of the tab that founded the room, while there is a class: where it is directed from. */
+  /**
+   * Links to the teacher's screen and the projector view. Shown during a class in the tab that
+   * founded the room.
+   */
   let { board }: { board: ClassBoard } = $props()
 </script>
 

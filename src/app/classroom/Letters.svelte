@@ -3,7 +3,10 @@
   import { alone } from './askClass'
   import { wayTo } from './wayTo'
 
-  /** From any copy of the page to the class whose wall shows six letters. */
+  /**
+   * A form that opens a class from any copy of the page, given the six-letter code or the address
+   * on the projector.
+   */
   const t = classText.letters
   let isOpen = $state(false)
   let typed = $state('')

@@ -5,9 +5,11 @@
   import { markAt } from '../marks/marks'
   import { eyesOf, stateText } from './reading'
 
-  /** Everybody by face and name; `seats`: so many there would have to be, the missing ones empty. */
+  /**
+   * A grid of students with their avatars and names. Empty placeholders fill it up to `minSlots`.
+   */
   let { board, pupils, seats = 0, states = true }: { board: ClassBoard; pupils: readonly Pupil[]; seats?: number; states?: boolean } = $props()
-  /** The more there are, the smaller: thirty have to fit below a question. */
+  /** More students get more, and therefore smaller, columns. Thirty must fit below a question. */
   const across = $derived(Math.max(4, Math.ceil(Math.sqrt((seats > 0 ? 3.2 : 3.3) * Math.max(pupils.length, seats)))))
 </script>
 

@@ -3,7 +3,9 @@
   import { useApp } from '../context'
   import { classText as c } from '../i18n/classroom'
 
-  /** Below the practice room: the same can be done to the real one. */
+  /**
+   * A card below the practice room that explains how to run the same experiments on the real room.
+   */
   const { session } = useApp()
 </script>
 

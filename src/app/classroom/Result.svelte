@@ -3,7 +3,7 @@
   import { classText as c } from '../i18n/classroom'
   import { rightAnswer } from './reading'
 
-  /** What the class has said, beside what the room then really did. */
+  /** Shows the class's predictions next to the observed outcome of the experiment. */
   let { board, outcome, question }: { board: ClassBoard; outcome: Outcome | null; question: ClassQuestion | null } = $props()
   const counts = $derived(question?.counts ?? null)
   const most = $derived(Math.max(1, ...(counts ?? [])))

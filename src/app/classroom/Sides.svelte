@@ -7,9 +7,12 @@
   import { markAt } from '../marks/marks'
   import { eyesOf } from './reading'
 
-  /** The halves of a room that is about to be split: somebody is dragged into the other one, by mouse or finger, or goes there when the name is pressed. `left`: of the left half. */
+  /**
+   * Lets the teacher assign students to the two halves before a partition. Dragging or pressing a
+   * name moves that student to the other half. `left` holds the public keys of the left half.
+   */
   let { board, left = $bindable() }: { board: ClassBoard; left: Hex[] } = $props()
-  /** A finger that presses is never quite still, px. */
+  /** Shorter movements count as a press, because a finger is never perfectly still. */
   const STILL = 8
 
   const here = $derived(board.pupils.filter(({ state }) => state === 'here'))
@@ -20,7 +23,7 @@
     const drawn = here.map(({ publicKey }, i) => ({ publicKey, draw: draws[i]! })).sort((a, b) => a.draw - b.draw)
     left = drawn.slice(0, Math.floor(here.length / 2)).map(({ publicKey }) => publicKey)
   }
-  /** Until somebody is moved, there are always two halves. */
+  /** Until the teacher moves a student, the halves are reshuffled whenever one of them is empty. */
   let isTouched = false
   $effect(() => {
     if (!isTouched && here.length > 1 && sides.some(({ length }) => length === 0)) deal()
@@ -28,7 +31,7 @@
 
   let area = $state<HTMLElement>()
   let drag = $state.raw<{ key: Hex; from: readonly [number, number]; by: readonly [number, number]; over: number } | null>(null)
-  /** The click that ends a drag is none. */
+  /** Whether the pointer was dragged, in which case the click that follows is ignored. */
   let dragged = false
 
   function move(key: Hex, to: number) {
@@ -37,7 +40,7 @@
     left = to === 0 ? [...others, key] : others
   }
   async function press({ detail }: MouseEvent, key: Hex, to: number) {
-    // Without a pointer there was no drag.
+    // A keyboard click has `detail` 0 and cannot be the end of a drag.
     if (dragged && detail > 0) return
     move(key, to)
     await tick()
@@ -131,7 +134,7 @@
     gap: var(--gap-2);
     padding-inline: var(--gap-2) var(--gap-3);
     cursor: grab;
-    /* A finger that goes up or down scrolls. */
+    /* A vertical swipe scrolls the page instead of dragging. */
     touch-action: pan-y;
     user-select: none;
   }

@@ -14,7 +14,10 @@
   import Result from './Result.svelte'
   import { headline, lostText, pauseDetail } from './reading'
 
-  /** The class on a student's page: one thing at a time. */
+  /**
+   * The class panel on a student's page, which shows the current question, experiment or result. It
+   * sets `hidesBanner` during an experiment and after the student has been removed from the class.
+   */
   let { isTaught = $bindable() }: { isTaught: boolean } = $props()
   const { session, clock } = useApp()
   const { student: s } = c
@@ -45,7 +48,7 @@
   $effect(() => {
     if (board) deeds.see(board)
   })
-  /** Everybody is asked once, however they came. */
+  /** Each student is asked for a name once per room, regardless of how they joined. */
   let known = $state(namedIn())
   const isNew = $derived(me !== null && (editing || known !== board?.networkId))
 
@@ -58,7 +61,7 @@
     editing = false
     name = ''
   }
-  /** Whoever was found out begins again, under the same name. */
+  /** Replaces a penalised agent with a new one that has the same name. */
   async function renew() {
     const called = me!.name
     if ((await eraseAgent(session)).ok) await session.tab.join(null, called)
@@ -68,7 +71,7 @@
     chosen = option
     void line.say({ answer: { question: question!.id, option } })
   }
-  /** Set at once; the board may say the same a second later. */
+  /** Overridden as soon as the student answers, because the board can take a second to update. */
   let chosen = $derived(question === null ? null : deeds.optionOf(question.id))
   const dropped = $derived.by(() => {
     const own = board?.outcome?.halves?.flatMap(({ blocks }) => blocks.filter(({ maker }) => maker === me?.publicKey)) ?? []

@@ -6,7 +6,10 @@
   import { markAt } from '../marks/marks'
   import { eyesOf, stateText } from './reading'
 
-  /** Whoever needs help comes first. `chosen`: for the experiment that is about to begin. */
+  /**
+   * The teacher's list of students, with those who may need help first. `chosen` holds the students
+   * selected for the next experiment.
+   */
   let {
     board,
     chosen = $bindable(),

@@ -3,13 +3,16 @@
   import type { MemeView } from '../../bridge/memes'
   import { classText as c } from '../i18n/classroom'
 
-  /** The newest memes of the room, each of which the teacher can hide for all. The chain keeps them. */
+  /**
+   * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
+   * remain on the chain.
+   */
   let { board, wish }: { board: ClassBoard; wish: (wish: TeacherWish) => Promise<boolean> } = $props()
   let memes = $state.raw<readonly MemeView[]>([])
   let isOpen = $state(false)
   const SHOWN = 12
   const ANSWER_MS = 5000
-  /** Each block may bring some. */
+  /** Any block may contain memes, so each new block triggers a fetch. */
   const newest = $derived(board.blocks.at(-1)?.hash)
 
   $effect(() => {

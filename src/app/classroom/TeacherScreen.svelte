@@ -12,7 +12,10 @@
   import TeacherMemes from './TeacherMemes.svelte'
   import WindBack from './WindBack.svelte'
 
-  /** The lesson is one card with one button; every experiment is in reach, and one button ends them all. */
+  /**
+   * The teacher's screen. The lesson card has a single button for the next step, which also ends
+   * any running experiment. All experiments are listed below the card.
+   */
   let { line, now }: { line: ClassLine; now: number } = $props()
   const board = $derived(line.board!)
   const past = new Past()
@@ -38,7 +41,10 @@
 
   const running = $derived(board.experiment)
   const about = $derived(board.question?.about ?? null)
-  /** 0: nothing is asked; 1: the class predicts; 2: the room does it; 3: both beside each other. */
+  /**
+   * The lesson step: 0 is idle, 1 collects predictions, 2 runs the experiment, and 3 compares the
+   * predictions with the outcome.
+   */
   const step = $derived(running !== null ? 2 : board.outcome !== null ? 3 : board.question !== null ? 1 : 0)
   const here = $derived(board.pupils.filter(({ state }) => state === 'here').length)
   const thinking = $derived(board.pupils.filter(({ answered, state }) => !answered && state === 'here').map(({ name }) => name))

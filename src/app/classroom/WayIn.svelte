@@ -4,12 +4,18 @@
   import { classText as c } from '../i18n/classroom'
   import { isThisMachine } from './reading'
 
-  /** How one gets into the room: the address as people type it, the same as a picture for phones, and six letters to be sure of the room. */
+  /**
+   * Shows how to join the room: the address to type, a QR code for phones, and the six-letter code
+   * that identifies the room.
+   */
   let { board, size = 'small' }: { board: ClassBoard; size?: 'small' | 'roomy' | 'big' } = $props()
 
-  /** From this machine alone the server can be reached by other names, too: the one for everybody is the server's. */
+  /**
+   * A loopback address works only on this machine, so in that case show the address that the server
+   * reports.
+   */
   const isLocal = isThisMachine(location.hostname)
-  /** No other device gets in, and no tab needs to be told where it is. */
+  /** A room without a server has no address, because only tabs of this browser can join it. */
   const isOfTabs = $derived(board.address === '')
   const address = $derived(isLocal ? board.address : `${location.host}${location.pathname.replace(/\/(index\.html)?$/, '')}`)
 </script>

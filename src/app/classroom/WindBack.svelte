@@ -3,7 +3,10 @@
   import { saveFile } from '../saveFile'
   import type { Past } from './past.svelte'
 
-  /** A slider over the last minutes of the class. `at` null: now. */
+  /**
+   * A slider over the last minutes of the class. `at` is the selected time, or null for the
+   * present.
+   */
   let {
     past,
     at,
@@ -14,7 +17,7 @@
   const first = $derived(past.frames[0]?.at ?? now)
   const last = $derived(past.frames.at(-1)?.at ?? now)
   const STEP_MS = 1000
-  /** A slider stops at whole steps, and its end is now. */
+  /** The slider stops only at whole steps, so its end is rounded up to include the latest frame. */
   const end = $derived(first + STEP_MS * Math.ceil((last - first) / STEP_MS))
   let refused = $state(false)
 

@@ -6,7 +6,7 @@ const json = (body, status = 200) => new Response(JSON.stringify(body), { status
 const page = status => new Response('<p>Sorry</p>', { status, headers: { 'content-type': 'text/html' } })
 let asked, answer, askClass
 
-describe('what a page says to the class', () => {
+describe('class transport', () => {
   beforeEach(async () => {
     asked = []
     vi.stubGlobal('document', { baseURI: 'https://school.example/q/' })
@@ -19,7 +19,7 @@ describe('what a page says to the class', () => {
     return () => vi.unstubAllGlobals()
   })
 
-  it('goes to the server that the page came from, and a proxy’s page in its place is no answer of a class', async () => {
+  it('sends requests to the page’s server, and treats a proxy’s error page as a failure', async () => {
     answer = () => json({ board: null })
     expect(await askClass(BOARD, 100)).toEqual({ status: 200, body: { board: null } })
     await askClass({ ask: 'past', after: 7 }, 100)
@@ -30,7 +30,7 @@ describe('what a page says to the class', () => {
     expect(await askClass(BOARD, 100)).toMatchObject({ status: 409 })
   })
 
-  it('goes to a tab of this browser where the host has nothing but files, and asks that host no more', async () => {
+  it('falls back to a tab of this browser on a static host, and then stops querying the host', async () => {
     answer = () => page(200)
     await expect(askClass(BOARD, 50), 'nobody has a class').rejects.toThrow('no tab answers')
     const tab = new BroadcastChannel(CLASS_CHANNEL)

@@ -1,25 +1,35 @@
 /**
- * What a page says to the class of its room: by HTTP to the server that it came from, and where there is none, to the tab of this browser that has founded the room.
+ * Sends a page's requests to its room's class. Requests go over HTTP to the server that served the
+ * page or, if there is none, to the tab of this browser that founded the room.
  */
 import { CLASS_CHANNEL } from '../../bridge/classroom'
 import type { ChannelWords, ClassCall, ClassReply } from '../../bridge/classroom'
 
-/** Nobody has said so. */
+/** The reply used when the host has no class API. */
 const NOT_FOUND: ClassReply = { status: 404, body: null }
 
-/** Null: not known yet. A page has one or the other as long as it is open. */
+/**
+ * Whether the page has a server, or null if not yet known. This holds for as long as the page is
+ * open.
+ */
 let hasServer: boolean | null = null
 
-/** The node of this tab has asked already. */
+/** Records what this tab's node has already found out, which saves an HTTP request. */
 export function knowServer(has: boolean): void {
   hasServer = has
 }
 
 let sayAlone = (): void => undefined
-/** Keeps its word once it is known that this page has no server: a class can only be elsewhere, or among the tabs of this browser. */
+/**
+ * Resolves once the page is known to have no server. A class can then only be at another address or
+ * among this browser's tabs.
+ */
 export const alone = new Promise<void>(resolve => (sayAlone = resolve))
 
-/** @returns with status 404: no class can be here. Rejects when nobody answers in time */
+/**
+ * Sends a request to the class. The promise rejects if no reply arrives in time.
+ * @returns the reply; status 404 means that the host has no class API
+ */
 export async function askClass(call: ClassCall, patienceMs: number): Promise<ClassReply> {
   if (hasServer !== false) {
     const answer = await byHttp(call, patienceMs)
@@ -43,10 +53,11 @@ async function byHttp(call: ClassCall, patienceMs: number): Promise<ClassReply> 
   if (call.ask === 'board') url.search = `${call.wall ? 'wall&' : ''}since=${call.since}`
   const how = call.ask === 'words' ? { method: 'POST', body: call.text } : {}
   const response = await fetch(url, { ...how, signal: AbortSignal.timeout(patienceMs) })
-  // A static host knows no such address, or has its own page for those that it does not know.
+  // A static host responds to an unknown path with a 404 or with a fallback page, and neither is
+  // JSON.
   const isOurs = response.headers.get('content-type')?.startsWith('application/json') === true
   if (isOurs) return { status: response.status, body: await response.json() }
-  // What stands before a server that has just gone has words of its own for that.
+  // A reverse proxy sends its own error page when the server behind it is down.
   if (response.status >= 500) throw new Error(response.statusText)
   return NOT_FOUND
 }
@@ -65,13 +76,17 @@ function byChannel(call: ClassCall, patienceMs: number): Promise<ClassReply> {
   }).finally(() => channel.close())
 }
 
-/** Hears when a class of tabs opens, and when its room gives way to a new one. @returns ends it */
+/**
+ * Calls `listener` when a browser-only class opens (`open`) or a new room replaces its room
+ * (`next`).
+ * @returns a function that stops listening
+ */
 export function hearOfTabs(heard: (what: 'open' | 'next') => void): () => void {
   let channel: BroadcastChannel
   try {
     channel = new BroadcastChannel(CLASS_CHANNEL)
   } catch {
-    // Firefox refuses channels when cookies are blocked. A class on a server works without one.
+    // Firefox throws here when cookies are blocked. A class on a server works without a channel.
     return () => undefined
   }
   channel.onmessage = ({ data }: MessageEvent<ChannelWords>) => {

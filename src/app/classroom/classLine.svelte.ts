@@ -1,22 +1,33 @@
-/** The line from a wall or a teacher's screen to the class: asks for the board again and again, and brings the teacher's wishes. */
+/**
+ * The class client of the projector view and the teacher's screen. It polls for the board and sends
+ * the teacher's commands.
+ */
 import type { ClassBoard, ClassNews, TeacherWish } from '../../bridge/classroom'
 import { askClass } from './askClass'
 
-/** Whoever has joined looks at the wall at once. */
+/**
+ * The poll interval is short, because students expect to appear on the projector as soon as they
+ * join.
+ */
 const ASK_MS = 250
-/** A server that restarts is not besieged. */
+/** The longer delay after an error avoids flooding a server that is restarting. */
 const RETRY_MS = 2000
 const ANSWER_MS = 10_000
 
 export class ClassLine {
   board = $state.raw<ClassBoard | null>(null)
-  /** `server`: none answers; `lost`: it did before; `teacher`: the secret is another one. */
+  /**
+   * The current connection error:
+   * - `server`: no class server responds.
+   * - `lost`: the server has stopped responding.
+   * - `teacher`: the teacher's secret is wrong.
+   */
   trouble = $state<'server' | 'lost' | 'teacher' | null>(null)
-  /** By how much the clock of the class is ahead of this one, ms. */
+  /** How far the class's clock is ahead of this device's clock. */
   aheadMs = $state(0)
   #ended = false
 
-  /** @param secret of the teacher's address; null: a wall */
+  /** @param secret the secret from the teacher's address, or null for the projector view */
   constructor(readonly secret: string | null) {
     void this.#ask()
   }
@@ -32,7 +43,10 @@ export class ClassLine {
     }
   }
 
-  /** @returns why not; null: done */
+  /**
+   * @returns null on success, otherwise the reason for the rejection (empty if the connection
+   *   failed)
+   */
   async wish(wish: TeacherWish): Promise<string | null> {
     return this.#once(wish)
   }

@@ -1,9 +1,11 @@
-/** What somebody has done in one class, kept in this tab: how they predicted, and what came. */
+/**
+ * Tracks a student's predictions during one class and how many were correct. Held only in this tab.
+ */
 import type { ClassBoard } from '../../bridge/classroom'
 import { rightAnswer } from './reading'
 
 export class Deeds {
-  /** By question: the own answer, and whether the room did so. */
+  /** The chosen option for each question id. `right` is null until the outcome is known. */
   readonly #guesses = new Map<number, { option: number; right: boolean | null }>()
   guessed = $state({ right: 0, all: 0 })
 

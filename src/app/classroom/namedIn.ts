@@ -1,12 +1,15 @@
-/** The room in which this tab's student has entered a name, so that they are asked only once. */
+/**
+ * Remembers the room in which this tab's student has entered a name, so that they are asked only
+ * once.
+ */
 import { browserStorage } from '../state/remembered'
 
 const KEY = 'quorumble.class'
 
-/** Stands in for sessionStorage where that is blocked or full. */
+/** The fallback for when sessionStorage is blocked or full. */
 let inMemory: string | null = null
 
-/** The room's network id, or null. */
+/** Returns the room's network id, or null if no name has been entered. */
 export const namedIn = (): string | null => inMemory ?? browserStorage('sessionStorage')?.getItem(KEY) ?? null
 
 export function rememberNamedIn(networkId: string): void {

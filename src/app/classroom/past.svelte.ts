@@ -1,13 +1,16 @@
-/** The last ten minutes of a class, or one that somebody has saved: its boards, each with its time. */
+/**
+ * The history of a class as timestamped boards: either the last ten minutes or the contents of a
+ * saved file.
+ */
 import type { ClassBoard, ClassFrame } from '../../bridge/classroom'
 import { askClass } from './askClass'
 
-/** What a saved class begins with, so that another file is told from one. */
+/** The format marker that distinguishes a saved class from other files. */
 const FORMAT = 'quorumble-class'
-/** Ten minutes of a full class are some megabytes. */
+/** The largest file accepted. Ten minutes of a full class take a few megabytes. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024
 const ANSWER_MS = 7000
-/** As far back as the server remembers, ms. */
+/** How long frames are retained, which matches the server's retention. */
 const KEPT_MS = 600_000
 
 export class Past {
@@ -18,11 +21,14 @@ export class Past {
     if (reply?.status !== 200) return
     const all = [...this.frames, ...(reply.body as ClassFrame[])]
     const last = all.at(-1)
-    // The next class begins with an empty past.
+    // Drop expired frames, and those of an earlier room so that a new class starts with no history.
     this.frames = all.filter(({ at, board }) => board.networkId === last!.board.networkId && at > last!.at - KEPT_MS)
   }
 
-  /** @returns whether it was a class */
+  /**
+   * Loads a saved class.
+   * @returns false if the file is not a saved class or has no frames
+   */
   async open(file: File): Promise<boolean> {
     if (file.size > MAX_FILE_BYTES) return false
     try {
@@ -39,12 +45,12 @@ export class Past {
     return JSON.stringify({ format: FORMAT, version: 1, frames: this.frames })
   }
 
-  /** The newest that was there at this time. */
+  /** Returns the latest board at `time`, or the first board if `time` precedes all frames. */
   at(time: number): ClassBoard | null {
     return (this.frames.findLast(frame => frame.at <= time) ?? this.frames[0])?.board ?? null
   }
 
-  /** Where something began or came out, for marks on the slider. */
+  /** The times at which an experiment started or ended, for the markers on the slider. */
   get turns(): number[] {
     return this.frames.flatMap(({ at, board }, i) => {
       const before = this.frames[i - 1]?.board

@@ -1,35 +1,46 @@
 /**
- * The line from a student's page to the class of its room: tells who is here and what its node sees, answers, and hands the wishes of the class to the node, which follows them at its
- * network port. While there is no class it asks now and then whether there is one. Where no server is, the tab that founded the room has the class, and its page is no student's.
+ * The class client of a student's page. It reports the student's presence, answers and chain, and
+ * passes the class's network commands to the node, which applies them at its network port. While
+ * there is no class, it polls slowly for one.
+ *
+ * Without a server, the tab that founded the room hosts the class and is not a student.
  */
 import type { ClassBoard, ClassCall, ClassNews, ClassReply, PupilWords, SignedWords } from '../../bridge/classroom'
 import type { Status } from '../../bridge/views'
 import type { ThisTab } from '../state/node/thisTab.svelte'
 import { askClass, hearOfTabs, knowServer } from './askClass'
 
-/** In a class what a node sees is told so often, ms: a wall is a second or two behind. */
+/** How often the node's state is reported during a class. The projector lags by a second or two. */
 const TELL_MS = 1000
-/** Whether there is a class is asked so seldom, ms: most rooms never have one. */
+/**
+ * How often to check whether a class has started. The interval is long because most rooms never
+ * have one.
+ */
 const LOOK_MS = 5000
-/** A node that is just starting cannot sign its first words yet, ms. */
+/** The retry delay while the node is starting and cannot sign its first message yet. */
 const SOON_MS = 50
-/** A server that says nothing for so long, ms, is asked again. */
+/** A request that gets no reply within this time is retried. */
 const ANSWER_MS = 8000
 
-/** A server that is just starting knows nothing yet: it is as if it did not answer. */
+/**
+ * Sends a request. A server that is still starting returns a 5xx status, which is treated as no
+ * reply.
+ */
 async function ask(call: ClassCall): Promise<ClassReply> {
   const reply = await askClass(call, ANSWER_MS)
   if (reply.status >= 500) throw new Error(`status ${reply.status}`)
   return reply
 }
 
-/** The class at the door, until its student's page has taken it over. */
+/** A class that the join form has found and that `StudentClient` has not yet taken over. */
 interface Met {
-  /** Of its room. */
+  /** The network id of the class's room. */
   networkId: string
-  /** Its clock is so much ahead, ms. */
+  /** How far the class's clock is ahead of this device's clock. */
   aheadMs: number
-  /** By which it knows this page; null: it has not heard of it. */
+  /**
+   * The token that identifies this page to the class, or null if the page has not registered yet.
+   */
   token: string | null
 }
 
@@ -39,7 +50,11 @@ export function meet({ board, now }: ClassNews): void {
   met = board && { networkId: board.networkId, aheadMs: now - Date.now(), token: null }
 }
 
-/** Says who comes while the node still starts: its key is there a second before it runs, and so its owner is on the wall. Where this fails, the page says it later. */
+/**
+ * Registers the student while the node is still starting. The key is available about a second
+ * before the node runs, so the name appears on the projector sooner. If this fails, `StudentClient`
+ * registers the student later.
+ */
 export async function sayName(tab: ThisTab, name: string): Promise<void> {
   while (tab.phase === 'starting' && met?.token === null) {
     const said = met
@@ -57,15 +72,15 @@ const wordsOf = (body: PupilWords | SignedWords): ClassCall => ({ ask: 'words', 
 
 export class PupilLine {
   board = $state.raw<ClassBoard | null>(null)
-  /** Why the last words were not taken. */
+  /** Why the class rejected the last message, or empty if it was accepted. */
   refusal = $state('')
   aheadMs = $state(0)
   follows = $state(true)
-  /** The class has answered, and does not any more. */
+  /** Whether the last request to the class failed. */
   isLost = $state(false)
-  /** This tab has founded the room: it directs the class, and is none of its students. */
+  /** Whether this tab founded the room, in which case it hosts the class and is not a student. */
   isHost = $state(false)
-  /** What somebody has said, and the server has not heard yet. */
+  /** The student's input that has not reached the class yet. */
   #unsaid: Partial<PupilWords> = {}
   #token: string | null = null
   #wished = false
@@ -75,7 +90,7 @@ export class PupilLine {
 
   readonly #endHearing: () => void
 
-  /** @param onnext the room of this browser's tabs has given way to a new one */
+  /** @param onnext called when a new room replaces this browser-only room */
   constructor(
     readonly tab: ThisTab,
     onnext: () => void
@@ -101,7 +116,7 @@ export class PupilLine {
     }
   }
 
-  /** Says something at once: a name, an answer, whether the node takes part. */
+  /** Immediately sends a name, an answer or whether the node takes part in the experiment. */
   async say(words: Partial<PupilWords>): Promise<void> {
     if (words.follows !== undefined) this.follows = words.follows
     this.#unsaid = { ...this.#unsaid, ...words }
@@ -118,11 +133,11 @@ export class PupilLine {
     } catch {
       this.isLost = true
     }
-    // Whatever was said meanwhile is newer.
+    // Queue the message again. Input that arrived in the meantime is newer and takes precedence.
     this.#unsaid = { ...words, ...this.#unsaid }
   }
 
-  /** @returns whether the class has heard it, and taken it or said why not */
+  /** @returns whether the class received the message and either accepted or rejected it */
   async #speak(words: Partial<PupilWords>): Promise<boolean> {
     const { status } = this.tab.view
     if (status === null) return false
@@ -131,19 +146,19 @@ export class PupilLine {
     if (this.isHost) return this.#direct()
     const token = this.#token ?? (await this.#greet(status))
     if (token === null) return false
-    // The worker knows it also while nobody looks at the page.
+    // Ask the worker, whose view of the chain stays current even while the page is hidden.
     const told = await this.tab.ask(api => api.classroom({ tell: 'blocks' }))
     const report = told.ok && told.value !== null && 'blocks' in told.value ? told.value : undefined
     const reply = await ask(wordsOf({ token, since: this.#since, report, ...words }))
     if (reply.status === 200) await this.#take(reply.body as ClassNews)
     else if (reply.status === 400) this.refusal = (reply.body as { message: string }).message
-    // The class was started anew, or does not know this page any more: it introduces itself again.
+    // The class has restarted or no longer knows this token, so the page must register again.
     else if (reply.status === 403) this.#token = null
     else this.#forget()
     return reply.status === 200 || reply.status === 400
   }
 
-  /** The class is at this tab's own node. */
+  /** Polls the class that this tab's own node hosts. */
   async #direct(): Promise<boolean> {
     await this.tab.ask(api => api.classroom({ host: true }))
     this.#isStarting = false
@@ -157,14 +172,18 @@ export class PupilLine {
     return true
   }
 
-  /** @returns null: there is no class of this room */
+  /**
+   * Registers with the class.
+   * @returns the token, or null if this room has no class or registration failed
+   */
   async #greet({ name, networkId }: Status): Promise<string | null> {
     if (met === null) {
       const { body, status } = await ask({ ask: 'board', since: 0, wall: false })
       if (status === 200) meet(body as ClassNews)
     }
     const seen = met
-    // It may be another one by the next time.
+    // Use the discovered class only once, because a different one may be running at the next
+    // attempt.
     met = null
     this.#isStarting = false
     if (seen?.networkId !== networkId) return this.#forget()

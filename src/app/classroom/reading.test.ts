@@ -18,17 +18,17 @@ const outcome = change => ({
   ...change
 })
 
-it('explains that a checkpoint, and no quorum, ended the wait when a third was out', () => {
+it('explains that a checkpoint restored finality when a third of the nodes were offline', () => {
   const seen = outcome({ name: 'third', hadCheckpoint: true })
   expect([rightAnswer(seen), resultText(seen).more]).toEqual([1, classText.results.checkpoint])
 })
 
-it('counts the missing validators when names are off the wall', () => {
+it('counts the missing validators instead of naming them when names are hidden', () => {
   expect(pauseDetail(['Ada', 'Ben'])).toMatch(/^Ada and Ben are missing/)
   expect(pauseDetail(['Ada', 'Ben'], true)).toMatch(/^2 validators are missing/)
 })
 
-describe('what the class learns is what the room did', () => {
+describe('experiment outcomes', () => {
   it.each([
     ['neither half', { name: 'split', halves: [half(0), half(0)] }, 2, 'Neither half could.'],
     ['one of them', { name: 'split', halves: [half(9), half(0)] }, 0, 'Only the bigger half could.'],
@@ -41,7 +41,7 @@ describe('what the class learns is what the room did', () => {
     ['a slow one holds all up all the time', { name: 'slow', finals: 5, longestMs: 7000 }, 0, 'All of us had to wait.'],
     ['a liar is found out', { name: 'lie', convicted: 1 }, 1, 'One block counted, and the liar was found out.'],
     ['a liar without a turn shows nothing', { name: 'lie' }, null, 'Nobody lied.']
-  ])('%s', (_, change, right, heading) => {
+  ])('derives the answer and the heading when %s', (_, change, right, heading) => {
     const seen = outcome(change)
     expect(rightAnswer(seen)).toBe(right)
     expect(resultText(seen).heading).toBe(heading)

@@ -1,23 +1,31 @@
-/** What a class learns from what its room did: each answer is read from the run, and none is written down before. */
+/**
+ * Derives the text of the class views from the board. The correct answer to a question always comes
+ * from the observed outcome and is never fixed in advance.
+ */
 import type { ClassBoard, Outcome, Pupil } from '../../bridge/classroom'
 import { classText as c } from '../i18n/classroom'
 import { pauseText } from '../i18n/pause'
 
-/** So many usual pauses in a row are a wait that people notice. */
+/** A gap between final blocks is noticeable when it exceeds the usual gap by this factor. */
 const NOTICED = 2.2
-/** A room in which everybody waits all the time is so much slower. */
+/**
+ * The whole room counts as slowed down when the average gap exceeds the usual gap by this factor.
+ */
 const SLOWED = 1.5
 
-/** 0: as ever; 1: some took longer; 2: nothing became final. */
+/** Returns 0 if blocks became final as usual, 1 if some took longer, and 2 if none became final. */
 function effectOn({ finals, hadCheckpoint, lastedMs, longestMs, usualMs }: Outcome): 0 | 1 | 2 {
-  // An experiment that was ended at once shows nothing else.
+  // This also covers an experiment that was stopped immediately.
   if (finals === 0) return 2
   if (hadCheckpoint === true) return 1
   const usual = usualMs ?? lastedMs / finals
   return longestMs > NOTICED * usual ? 1 : 0
 }
 
-/** Index of the answer that the run has given; null: it has not shown any. */
+/**
+ * Returns the index of the option that the outcome confirms, or null if the outcome is
+ * inconclusive.
+ */
 export function rightAnswer(outcome: Outcome): number | null {
   const { convicted, finals, halves, lastedMs, name, usualMs } = outcome
   if (name === 'split' && halves !== null) {
@@ -46,7 +54,7 @@ export function resultText(outcome: Outcome): { heading: string; more: string } 
   }
 }
 
-/** The biggest words on every screen of a class. */
+/** Returns the main heading and its subtitle, shared by all screens of a class. */
 export function headline(board: ClassBoard): { heading: string; more: string } {
   const { experiment, isOver, outcome, pupils, question } = board
   if (isOver) return { heading: c.over, more: c.overMore }
@@ -57,22 +65,22 @@ export function headline(board: ClassBoard): { heading: string; more: string } {
   }
   if (outcome !== null) return resultText(outcome)
   if (question !== null) return { heading: question.text, more: '' }
-  // The pause notice calls sleeping devices missing, so the headline must not count them.
+  // The pause notice lists sleeping devices as missing, so the headline must not count them.
   const here = pupils.filter(({ state }) => (board.paused ? state === 'here' : state !== 'gone')).length
   return { heading: c.here(here), more: board.address === '' ? c.anotherTab : c.open }
 }
 
-/** Who is missing from a paused room, and what ends the pause. */
+/** Describes which validators are missing from a paused room and what ends the pause. */
 export const pauseDetail = (missing: readonly string[], namesHidden = false): string =>
   `${namesHidden ? pauseText.missingCount(missing.length) : pauseText.missing(missing)} ${pauseText.resumes}`.trim()
 
-/** Nobody else can open such an address. */
+/** Whether the address works only on this machine, so that other devices cannot open it. */
 export const isThisMachine = (address: string): boolean => /^(localhost|127\.|\[::1\])/.test(address)
 
-/** Why nothing new comes, and what helps. */
+/** Explains why the board has stopped updating and how to recover. */
 export const lostText = ({ address }: ClassBoard): string => (address === '' ? c.lostTab : c.lost)
 
-/** What one of the class does, in a word. */
+/** Returns a short label for a student's current state. */
 export function stateText(pupil: Pupil, { question, experiment, outcome }: ClassBoard): string {
   const { states } = c
   if (pupil.part === 'out' || pupil.part === 'slow' || pupil.part === 'liar') return states[pupil.part]

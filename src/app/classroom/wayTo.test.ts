@@ -18,11 +18,11 @@ it.each([
   '192.168.1.5:8080.',
   ' http://192.168.1.5:8080/ ',
   '192.168.1.5：8080'
-])('“%s” leads to the class', typed => {
+])('resolves “%s” to the address of the class', typed => {
   expect(String(wayTo(typed))).toBe('http://192.168.1.5:8080/')
 })
 
-it('an address may have a name, a path and HTTPS', () => {
+it('accepts an address with a host name, a path or HTTPS', () => {
   expect(String(wayTo('https://school.example/chain/'))).toBe('https://school.example/chain/')
   expect(String(wayTo('class.local'))).toBe('http://class.local/')
 })
@@ -36,11 +36,11 @@ it.each([
   ['NEBOLO', 'named'],
   ['javascript:alert(1)', 'count'],
   ['you@192.168.1.5', 'count']
-])('“%s” leads nowhere: %s', (typed, why) => {
+])('rejects “%s” with the error %s', (typed, why) => {
   expect(wayTo(typed)).toBe(why)
 })
 
-it('of six letters that nobody was given, it says so', () => {
+it('reports six-letter codes that encode no address as unknown', () => {
   const consonants = Array.from('BCDFGHJKLMNPQRSTVWXYZ')
   const lost = consonants.flatMap(x => consonants.map(y => `${x}${y}BBBB`)).filter(each => wayTo(each) === 'unknown')
   expect(lost.length).toBeGreaterThan(30)

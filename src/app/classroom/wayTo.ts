@@ -1,14 +1,19 @@
-/** Where the letters or the address on a wall lead, as somebody has typed them. */
+/** Turns a class code or an address, as typed by the user, into the URL of the class. */
 import { addressOfLetters } from '../../core/classLetters'
 
-/** `count`: not six letters; `named`: they only tell a class from others; `unknown`: no address has them. */
+/**
+ * Why the input does not lead to a class:
+ * - `count`: it is not six letters.
+ * - `named`: the code identifies a class but does not encode an address.
+ * - `unknown`: no address has this code.
+ */
 export type Astray = 'count' | 'named' | 'unknown'
 
-/** What people put around and between letters. */
+/** Spaces and punctuation that users type around and between the letters. */
 const AROUND = /[^\p{L}\p{N}]/gu
 
 export function wayTo(typed: string): URL | Astray {
-  // Keyboards for Chinese and Japanese write wide letters and signs.
+  // Chinese and Japanese keyboards produce full-width letters and punctuation.
   const text = typed.normalize('NFKC').trim()
   const address = /^(?:https?:\/\/)?[^\s/@]+[.:\]][^\s@]*[^\s@.,;]/i.exec(text)?.[0]
   const url = address === undefined ? null : urlOf(/^https?:/i.test(address) ? address : `http://${address}`)

@@ -7,12 +7,15 @@
   import { shortHash } from '../logic/format'
   import Dialog from './Dialog.svelte'
 
-  /** By the authority of an invited room: one more key on its list. Connected nodes that are no members yet are offered. */
+  /**
+   * Lets the authority of an invitation-only room admit a public key. Suggests the connected nodes
+   * that are not members yet.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
   const OTHER = 'other'
-  /** The name's field on the chain, bytes. */
+  /** The size in bytes of the name field on the chain. */
   const NAME_LENGTH = 32
 
   let picked = $state('')

@@ -15,7 +15,8 @@
   let answer = $state.raw<{ hash: string; result: Result<BlockAudit> } | null>(null)
   const result = $derived(answer !== null && answer.hash === hash ? answer.result : null)
 
-  // The node makes the trail when somebody wants to see it, and not before.
+  // The node computes the audit trail on demand, so request it only once the user opens the
+  // section.
   $effect(() => {
     const id = hash
     if (!open || answer?.hash === id) return
@@ -28,7 +29,7 @@
     return step.transaction?.text ?? text.part[step.part === 'start' ? 'start' : 'end']
   }
 
-  /** Changes of one record stand together. */
+  /** Groups consecutive changes to the same record. */
   function groups(changes: AuditChange[]): { key: string; changes: AuditChange[] }[] {
     const found: { key: string; changes: AuditChange[] }[] = []
     for (const change of changes) {
@@ -52,7 +53,7 @@
       <p role="status">{result.message}</p>
     {:else}
       {#each result.value.steps as step, i (i)}
-        <!-- A region that scrolls must be reachable by keyboard. -->
+        <!-- A scrollable region must be reachable by keyboard. -->
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <div class="scroll-x" role="group" aria-label={titleOf(step)} tabindex="0">
           <table>

@@ -1,7 +1,10 @@
 <script lang="ts">
   import type { HTMLAttributes } from 'svelte/elements'
 
-  /** How much of a whole, 0 to 1. The number beside it says the same, so that readers of screens pass over it unless it has a role. */
+  /**
+   * A bar that shows a fraction from 0 to 1. It is hidden from screen readers unless it has a role,
+   * because the number beside it gives the same information.
+   */
   let { share, tone = 'accent', ...rest }: { share: number; tone?: 'accent' | 'good' | 'warn' | 'bad' } & HTMLAttributes<HTMLSpanElement> = $props()
 </script>
 

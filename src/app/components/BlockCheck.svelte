@@ -7,12 +7,12 @@
   import Field from './Field.svelte'
   import ProofLink from './ProofLink.svelte'
 
-  /** Runs a final block again on a witness, when somebody asks for it. */
+  /** Re-executes a final block against a witness when the user requests it. */
   let { id }: { id: number | string } = $props()
   const { session } = useApp()
   let running = $state(false)
   let answer = $state.raw<{ id: number | string; result: Result<BlockCheck> } | null>(null)
-  // While the screen is being left, `id` is undefined.
+  // `id` becomes undefined while the user is navigating away from the screen.
   const result = $derived(answer !== null && answer.id === id ? answer.result : null)
   const done = $derived(result?.ok ? result.value : null)
   const light = $derived(session.view.status?.role === 'light')

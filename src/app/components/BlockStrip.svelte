@@ -12,20 +12,32 @@
   import type { NodeState } from '../state/nodeState.svelte'
   import Mark from './Mark.svelte'
 
-  /** The newest heights as cards. The past lies to the left, and the newest block ends at the clock. */
+  /**
+   * Shows the latest blocks as a row of cards, with older blocks on the left and the newest next to
+   * the clock.
+   */
   let { view, outlineMine }: { view: NodeState; outlineMine: boolean } = $props()
 
-  /** Cards in the strip of newest heights: as many as the widest page shows, since each costs in every painting; older ones are on the Chain screen. */
+  /**
+   * The number of cards, which is what the widest layout can show. Each card adds to the cost of
+   * every paint, and the Chain screen has the older blocks.
+   */
   const STRIP_BLOCKS = 8
 
   const decided = $derived(view.chain ? newestBlocks(view.chain, view.round?.height ?? Infinity, STRIP_BLOCKS) : [])
-  /** Long enough to see where a block comes from, and over before anybody waits for it: in a quick room all is quicker. */
+  /**
+   * The slide is long enough to show where a block comes from. With a short block interval it is
+   * limited to a fraction of that interval, so that it never lags behind.
+   */
   const SLIDE_MS = 420
   const SLIDE_SHARE = 1 / 8
-  /** From one card to the next, in sixteenths of a rem: cards that move by whole pixels are copied, others are resampled. */
+  /**
+   * The distance between cards, in sixteenths of a rem. The slide moves by whole pixels, which lets
+   * the browser copy the cards instead of resampling them.
+   */
   const STEP = 148
   let newest = 0
-  /** A new block comes from the clock, and the others make room for it. */
+  /** Slides the row so that a new block appears to come from the clock. */
   const slide = (height: number) => (list: Element) => {
     const isNext = height === newest + 1 && newest > 0
     newest = height
@@ -34,14 +46,16 @@
       glide(list, left => ({ transform: `translateX(${Math.round(left * STEP) / 16}rem)` }), Math.min(SLIDE_MS, SLIDE_SHARE * pace))
   }
   const mineOf = (proposer: string) => outlineMine && view.me?.publicKey === proposer
-  /** Loaded once for all cards: each that waited for it by itself would be painted twice. */
+  /**
+   * Loaded once for all cards. If each card awaited the import itself, each would be painted twice.
+   */
   let BlockPicture = $state<Component<{ height: number }>>()
   $effect(() => {
     if (outlineMine && !BlockPicture && decided.length > 0) void PIECES.blockPicture().then(piece => (BlockPicture = piece.default))
   })
 </script>
 
-<!-- A region that scrolls must be reachable by keyboard. -->
+<!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <section class="strip" aria-label={t.now.strip} tabindex="0">
   <ol {@attach slide(decided[0]?.height ?? 0)}>
@@ -70,7 +84,10 @@
 </section>
 
 <style>
-  /* The newest is the first to read, and stands on the right: there scrolling begins, too. */
+  /*
+   * The newest block is first in reading order but is shown on the right, where scrolling also
+   * starts.
+   */
   .strip,
   ol {
     display: flex;
@@ -91,10 +108,10 @@
     position: relative;
     flex: none;
     display: grid;
-    /* A picture of its own: when the chain moves on, only the new block is painted. */
+    /* With its own compositing layer, the row repaints only the new block when the chain grows. */
     will-change: transform;
   }
-  /* The chain itself. */
+  /* The link between two blocks. */
   li:not(.empty)::before {
     content: '';
     position: absolute;
@@ -102,7 +119,7 @@
     width: var(--gap-5);
     border-top: 3px solid var(--edge);
   }
-  /* A light node knows some of the heights only. */
+  /* A dotted link shows skipped heights, because a light node does not know every block. */
   li.gap:not(.empty)::before {
     border-top-style: dotted;
   }
@@ -151,7 +168,7 @@
     gap: 0.2em;
     min-width: 0;
     padding-inline-end: 0;
-    /* A server is called Lighthouse as a rule, and makes many blocks: its name fits. */
+    /* This size fits "Lighthouse", the usual name of a server, which proposes many blocks. */
     font-size: 0.875rem;
     font-weight: 650;
   }

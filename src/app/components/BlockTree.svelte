@@ -1,5 +1,5 @@
 <script module lang="ts">
-  /** Width of a lane: a 44 px target and a gap. */
+  /** The width of a lane: a 44 px touch target plus a gap. */
   export const LANE_PX = 50
 </script>
 
@@ -14,12 +14,15 @@
   import type { TreeCell, TreeRow } from '../logic/tree'
   import Mark from './Mark.svelte'
 
-  /** Child above parent, newest first; lane 0 is the chain of the head, forks stand to its right. */
+  /**
+   * Draws the block tree with each child above its parent, newest first. Lane 0 holds the head's
+   * chain, and forks are to its right.
+   */
   let { rows, lanes, lines, me }: { rows: readonly TreeRow[]; lanes: number; lines: ReadonlyMap<number, Line>; me: string | null } = $props()
 
   const ROW_PX = 64
 
-  /** From the middle of a block down to its parent in the row below. */
+  /** Returns the SVG path from the centre of a block down to its parent in the next row. */
   function edge(cell: TreeCell): string {
     const x = cell.lane * LANE_PX + LANE_PX / 2
     const parent = (cell.parentLane ?? cell.lane) * LANE_PX + LANE_PX / 2

@@ -6,7 +6,10 @@
   import Bar from './Bar.svelte'
   import CopyButton from './CopyButton.svelte'
 
-  /** One certificate: the arithmetic of its quorum, and the signatures it is made of. */
+  /**
+   * Shows a certificate: how its weight compares with the quorum, and the signatures that it
+   * contains.
+   */
   let {
     title,
     signatures,
@@ -15,9 +18,15 @@
     note = null
   }: { title: string; signatures: readonly SignatureView[]; weight: number; totalWeight: number; note?: string | null } = $props()
 
-  /** A class of thirty fits; a larger set is cut, its weight is still told. */
+  /**
+   * The most signatures listed, which is plenty for a class of thirty. The weight shown still
+   * covers all of them.
+   */
   const SIGNATURES_SHOWN = 100
-  /** This node's clock, ms; null: none of the votes came by itself. */
+  /**
+   * When the first vote arrived, in ms by this node's clock. Null if no vote arrived as a separate
+   * message.
+   */
   const first = $derived(signatures.reduce<number | null>((least, { heardAt }) => (heardAt === null ? least : Math.min(heardAt, least ?? heardAt)), null))
   const share = $derived(totalWeight > 0 ? Math.min(1, weight / totalWeight) : 0)
 </script>
@@ -42,7 +51,7 @@
 </section>
 
 <style>
-  /* The mark at two thirds is the quorum. */
+  /* The tick at two thirds shows the quorum. */
   .quorum {
     position: relative;
   }

@@ -3,13 +3,16 @@
   import { useApp } from '../context'
   import { halfOf } from '../logic/ring'
 
-  /** What can be done to the practice room, each with an effect that is seen on the ring. */
+  /** Buttons that inject faults into the practice room. Each has a visible effect on the ring. */
   const { session, announcer } = useApp()
 
   const down = $derived(session.sim.nodes.flatMap((node, index) => (node.online ? [] : [{ ...node, index }])))
   const half = $derived(halfOf(session.sim.nodes.length))
 
-  /** Of those that are here, the one furthest from the eyes that we look through: what happens stays visible. */
+  /**
+   * Takes the last online node offline, skipping the node whose view is shown so that the effect
+   * stays visible.
+   */
   async function knock() {
     const mine = session.sim.agents.find(a => a.mine)?.publicKey
     const index = session.sim.nodes.findLastIndex(node => node.online && node.publicKey !== mine)

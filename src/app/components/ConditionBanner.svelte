@@ -9,11 +9,14 @@
   import { waysOut, type WayOut } from '../logic/wayOut'
   import Why from './Why.svelte'
 
-  /** The one thing to know about the live node right now, with a next step where there is one. What only concerns this device's disk stands under You. */
+  /**
+   * Shows the live node's most important problem, with buttons for any remedies. Storage problems
+   * appear only on the screens of the "You" section.
+   */
   const { session, clock, overlay, router } = useApp()
-  /** The screens under You. */
+  /** The screens of the "You" section. */
   const YOURS = new Set(['agent', 'alliances', 'miner', 'node'])
-  /** What the room's answer to "Why?" explains. */
+  /** The conditions that the "Why?" panel for the room explains. */
   const ABOUT_ROOM = new Set<Condition['kind']>(['paused', 'no-quorum', 'called', 'standstill', 'cut'])
   let browserOnline = $state(navigator.onLine)
 
@@ -37,14 +40,14 @@
     if (clock.sleptMs > 0 && condition.kind !== 'asleep') clock.awake()
   })
 
-  /** Names told; a class that left together would fill the screen. */
+  /** The most names listed. Without a limit, a whole class leaving would fill the screen. */
   const NAMED = 4
   const missing = $derived(presentAndMissing(session.node.agents).missing.map(agent => agent.name))
   const awaited = $derived(session.node.status === null ? null : absentAuthority(session.node.status.room, session.node.agents, session.tab.ownNetwork))
   const ways = $derived(
     session.node.status === null ? [] : waysOut(condition, { status: session.node.status, agents: session.node.agents, ownNetwork: session.tab.ownNetwork })
   )
-  /** An address, or what pressing does. */
+  /** The link target or click handler of each remedy. */
   const ACTS: Record<WayOut, string | (() => unknown)> = {
     reload: () => location.reload(),
     reconnect: () => session.tab.cut([]),

@@ -1,13 +1,13 @@
 <script lang="ts">
-  /** The face of the clock and its hand: how much of the time to the next block has passed. */
+  /** The clock face and its hand, which shows the elapsed fraction of the block interval. */
   let { radius, size, share }: { radius: number; size: number; share: number } = $props()
 
-  /** One mark a minute, five from hour to hour. */
+  /** The face has one tick per minute, and every fifth tick is an hour tick. */
   const MARKS = 60
   const MARKS_PER_HOUR = 5
-  /** On a smaller dial the marks would run into the words. */
+  /** On a smaller dial, the ticks would overlap the text. */
   const MARKS_MIN_RADIUS = 170
-  /** The hand is drawn in parts: a step has only its own quarter of the face painted anew. */
+  /** The hand is drawn as four arcs, so that each step repaints only a quarter of the face. */
   const QUARTERS = [0, 0.25, 0.5, 0.75]
 
   const at = (turn: number, far: number) => `${Math.sin(turn * 2 * Math.PI) * far} ${-Math.cos(turn * 2 * Math.PI) * far}`

@@ -8,14 +8,20 @@
   interface Props {
     title: string
     publicKey?: string | null
-    /** False while closing it would lose something: then only what is in it ends it. */
+    /** False while closing would lose work. Only the dialog's own content can then close it. */
     closable?: boolean
-    /** Over the left half only, so that what is talked about stays in sight; on a phone from below. */
+    /**
+     * Covers only the left half of the window, or the bottom on a phone, so that the dialog's
+     * subject stays visible.
+     */
     aside?: boolean
     onclose: () => void
     children: Snippet
   }
-  /** A native modal dialog: focus, Escape and inertness of the page are the browser's. Rendered only while it is open. */
+  /**
+   * A native modal dialog. The browser handles focus and Escape and makes the page inert. Render it
+   * only while it is open.
+   */
   let { title, publicKey = null, closable = true, aside = false, onclose, children }: Props = $props()
   const { announcer } = useApp()
   const id = $props.id()
@@ -48,7 +54,9 @@
       </button>
     </header>
     {@render children()}
-    <!-- The page's own note lies under the dialog, where nobody sees or hears it. -->
+    <!--
+      The page's own status message is behind the dialog, where it is neither visible nor announced.
+    -->
     <p class="told" role="status">{announcer.text}</p>
   </div>
 </dialog>

@@ -4,13 +4,16 @@
   import { useApp } from '../context'
   import Dialog from './Dialog.svelte'
 
-  /** Beside a fact that could become a conflict: says what bringing it before the room means, then does it. */
+  /**
+   * A button next to a disputable fact. It explains the consequences of a dispute and submits one
+   * after confirmation.
+   */
   let { fact }: { fact: DisputableView } = $props()
   const { session, announcer } = useApp()
   const text = conflictText
   let asking = $state(false)
   let failure = $state('')
-  /** Sent, and not yet in a block: then the fact is no longer offered. */
+  /** Hides the button after submission. The fact stays on offer until the dispute is in a block. */
   let sent = $state(false)
 
   async function bring() {

@@ -4,7 +4,7 @@
   import { familyName, modeName } from '../logic/families'
   import Segments from './Segments.svelte'
 
-  /** Family, and mode where it has several. What there is to choose from comes as data. */
+  /** Selects a family and, if it has several, one of its modes. The caller supplies the choices. */
   let { families, rules, onchoose }: { families: RoomRules['families']; rules: FamilyRules; onchoose: (rules: FamilyRules) => void } = $props()
   const id = $props.id()
 
@@ -30,7 +30,7 @@
 </div>
 
 <style>
-  /* Its place is kept while the choice is not known yet. */
+  /* Reserve the height while the choices are still loading. */
   .choice {
     display: flex;
     flex-wrap: wrap;

@@ -10,22 +10,28 @@
   import FamilyChoice from './FamilyChoice.svelte'
   import NumberInput from './NumberInput.svelte'
 
-  /** By the room's authority: another family, mode or pace from an epoch to come on. Stays open to show how far the change has come. */
+  /**
+   * Lets the room's authority change the family, mode or block interval from a future epoch. The
+   * dialog stays open to show the progress of the change.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { clock, session } = useApp()
 
-  /** What the rules allow: 0.1 s to a day. */
+  /** The protocol allows block intervals from 0.1 s to one day. */
   const PACE = { places: 3, least: 100n, most: 86_400_000n, says: roomText.family.badPace }
-  /** As the chain keeps a parameter: four bytes. */
+  /** The chain stores each parameter in four bytes. */
   const PARAMETER = wholeNumber(0, 2 ** 32 - 1)
 
   const status = $derived(session.node.status)
   const room = $derived(status?.room)
   let chosen = $state.raw<FamilyRules | null>(null)
   const rules = $derived<FamilyRules>(chosen ?? { family: status?.family ?? '', mode: status?.mode ?? '' })
-  // Typed from here on: what the chain says later must not overwrite it.
+  // Initialised only once, so that later chain updates do not overwrite the user's input.
   let paceMs = $state<number | null>(session.node.status?.room.blockIntervalMs ?? null)
-  /** What is left empty stays as shown: as it is in force, or as another family has it by default. */
+  /**
+   * An empty field leaves the parameter at the value shown, which is the current value or the
+   * chosen family's default.
+   */
   const changes = $state<Record<string, number | null>>({})
   const parameters = $derived(room?.families.find(({ name }) => name === rules.family)?.parameters ?? {})
   const set = $derived(
@@ -33,7 +39,7 @@
       Object.entries(changes).flatMap(([name, value]) => (name in parameters && value !== null && value !== parameters[name] ? [[name, value]] : []))
     )
   )
-  // `daily` binds blocks to the time of day, in the one family that has it.
+  // The `daily` parameter ties blocks to the time of day. Only one family has it.
   const isDaily = $derived((set['daily'] ?? parameters['daily']) === 1)
   const slower = $derived(status && room && paceMs !== null ? slowerPace(room, status.height, clock.seconds, { family: rules.family, paceMs, isDaily }) : null)
   let error = $state('')

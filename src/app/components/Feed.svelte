@@ -7,10 +7,16 @@
   import { Seen } from '../state/seen.svelte'
   import Segments from './Segments.svelte'
 
-  /** @prop wallClock false in the simulation, whose clock is virtual: times of day would be nonsense */
+  /**
+   * Lists the node's events, with a filter. `wallClock` is false in the simulation, where the clock
+   * is virtual and times of day would be meaningless.
+   */
   let { view, wallClock }: { view: NodeState; wallClock: boolean } = $props()
 
-  /** Rows that fill the box. The others are there while it is in sight: a browser lays out and paints what is scrolled away, too. */
+  /**
+   * The number of rows that fill the box. Further rows are rendered only while the box is visible,
+   * because browsers also lay out and paint content that is scrolled out of view.
+   */
   const BOX_ROWS = 7
 
   const seen = new Seen()
@@ -30,7 +36,7 @@
     <h2>{t.now.feed}</h2>
     <Segments label={t.now.feedFilter} options={filters} bind:value={filter} />
   </header>
-  <!-- A region that scrolls must be reachable by keyboard. -->
+  <!-- A scrollable region must be reachable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="rows" role="group" aria-label={t.now.feed} tabindex="0" {@attach seen.watch}>
     <ol>
@@ -54,7 +60,7 @@
   .feed {
     align-content: start;
   }
-  /* A new row moves nothing but this list. */
+  /* Containment stops a new row from affecting the layout outside this list. */
   .rows {
     contain: strict;
     height: 17rem;

@@ -2,7 +2,9 @@
   import type { Snippet } from 'svelte'
   import CopyButton from './CopyButton.svelte'
 
-  /** A named value of a list; long values get a copy button. */
+  /**
+   * A name and its value in a description list. Set `copy` to add a copy button for a long value.
+   */
   let { name, value = null, copy = false, children }: { name: string; value?: string | null; copy?: boolean; children?: Snippet } = $props()
 </script>
 

@@ -9,7 +9,10 @@
   import type { NodeState } from '../state/nodeState.svelte'
   import CopyButton from './CopyButton.svelte'
 
-  /** A newcomer's way: registered, first own block, vote. Gone once all of it lies behind. */
+  /**
+   * A newcomer's checklist: register, propose a first block and vote. It disappears once all steps
+   * are complete.
+   */
   let { view }: { view: NodeState } = $props()
 
   const steps = $derived(view.status ? firstSteps(view.status, view.me, view.chain, view.events) : null)

@@ -7,7 +7,10 @@
   import { Guide } from '../state/guide.svelte'
   import { browserStorage } from '../state/remembered'
 
-  /** The guided first agent, above whatever screen is open: says what comes next, and sees by itself when it has happened. Never in the way of anything. */
+  /**
+   * The guide to a first agent, shown above the current screen without blocking it. It describes
+   * the next step and detects when the user has completed it.
+   */
   const { session, router, announcer, overlay } = useApp()
   const guide = new Guide(browserStorage())
   $effect(guide.follow)
@@ -37,7 +40,7 @@
   const wantsAlly = $derived(session.live && guide.progress.ally !== null && guide.progress.passed.ally !== 'done')
   const headHash = $derived(session.node.status?.headHash)
 
-  // What a person hands in from now on.
+  // Pass each transaction that the user submits to the guide.
   $effect(() => {
     const { wish } = session.tab
     if (wish === null) return

@@ -10,7 +10,10 @@
   import Dialog from './Dialog.svelte'
   import QrCode from './QrCode.svelte'
 
-  /** The room link as text and as a QR code that a phone reads from the back row. */
+  /**
+   * Shows the room link as text and as a QR code that is large enough to scan from the back of a
+   * classroom.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
@@ -25,14 +28,14 @@
     refused = ''
     if (!wanted) return
     const found = await session.tab.ask(api => api.checkpoint())
-    // The box may have been cleared meanwhile.
+    // The user may have cleared the checkbox during the request.
     if (!wanted) return
     if (found.ok) checkpoint = found.value
     else refused = found.message
   }
   const link = $derived(`${location.origin}${location.pathname}${roomHref(session.node.status?.networkId ?? '', relays, checkpoint)}`)
   const thisDeviceOnly = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
-  /** The page's own address is enough where its server is of this very network. */
+  /** The page's address alone is enough to join if its server belongs to this network. */
   const typed = $derived(
     !thisDeviceOnly && session.tab.server !== null && session.tab.server.networkId === session.node.status?.networkId
       ? `${location.host}${location.pathname.replace(/\/$/, '')}`

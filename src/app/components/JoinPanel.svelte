@@ -6,11 +6,14 @@
   import type { StartStep } from '../state/node/thisTab.svelte'
   import CopyButton from './CopyButton.svelte'
 
-  /** From the button to a running node: the button, then named steps, then nothing (the screen is the node's), or what went wrong. */
+  /**
+   * Starts this tab's node. It shows the join button, then the start-up steps, and then the error
+   * if the start failed. It renders nothing once the node is running.
+   */
   const { session, clock, overlay } = useApp()
 
   const STEPS: StartStep[] = ['server', 'worker', 'node']
-  /** A step that takes longer says why. */
+  /** A step that takes longer than this shows an explanation. */
   const SLOW_MS = 5000
   /** Waiting keeps the user's agent, so the alternative appears only after a long wait. */
   const OFFER_TEMPORARY_MS = 15_000
@@ -82,7 +85,7 @@
     align-items: center;
     gap: var(--gap-2) var(--gap-4);
   }
-  /* In a class one joins by name. */
+  /* During a class, the name form replaces the plain join button. */
   .join:has(:global(form)) > .primary {
     display: none;
   }

@@ -8,7 +8,10 @@
   import { saveFile } from '../saveFile'
   import ProofLink from './ProofLink.svelte'
 
-  /** A light node says what it is, what it has verified, and how to become more: below the live room, and above everything when something is wrong. */
+  /**
+   * Explains what this light node has verified and offers to switch to a full node. It appears
+   * below the live room or, after a fork or a checkpoint error, at the top of every screen.
+   */
   const { session, announcer, router } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)
@@ -21,7 +24,7 @@
     return checkpoint ? (checkpoint.begun ? link : waiting)(checkpoint.height, checkpoint.hash) : genesis
   })
 
-  /** The person's own decision: what the link vouched for is no longer asked for. */
+  /** Discards the link's trusted checkpoint at the user's request and restarts from genesis. */
   async function beginAtGenesis() {
     session.settings.forgetCheckpoint()
     await session.tab.restart()
@@ -67,7 +70,7 @@
     align-items: center;
     gap: var(--gap-3) var(--gap-5);
   }
-  /* Above everything else. */
+  /* Move an urgent card to the top of the page. */
   .urgent {
     order: -1;
     border-color: var(--bad);

@@ -6,10 +6,10 @@
   import Agent from './Agent.svelte'
   import Sideways from './Sideways.svelte'
 
-  /** Everyone in line at one height, best place first, with what became of them. */
+  /** Lists the candidate proposers for one height, best rank first, with the outcome for each. */
   let { candidates, rules, winner, decided }: { candidates: readonly Candidate[]; rules: FamilyRules; winner: string | null; decided: boolean } = $props()
 
-  /** A line longer than this is cut: the first places decide. */
+  /** A longer ranking is truncated, because only the top ranks decide the winner. */
   const PLACES_SHOWN = 100
   const line = $derived([...candidates].sort((a, b) => a.rank - b.rank).slice(0, PLACES_SHOWN))
 

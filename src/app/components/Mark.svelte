@@ -2,7 +2,9 @@
   import { useApp } from '../context'
   import type { Mark as MarkOf } from '../marks/marks'
 
-  /** Who a node is, at a glance. Eyes need 28 pixels; smaller marks go without. */
+  /**
+   * A node's avatar. Eyes need a size of at least 28 px, so callers omit them on smaller avatars.
+   */
   let {
     publicKey = '',
     known,
@@ -11,12 +13,15 @@
     look = [0, 0.3]
   }: {
     publicKey?: string
-    /** Where there is no node to ask for it. */
+    /** The avatar to draw, for pages that have no node to look it up by public key. */
     known?: MarkOf
     size?: string
-    /** Open: here. Closed: asleep. Crossed: cut off or switched off. */
+    /**
+     * Open eyes mean online, closed eyes mean asleep, and crossed eyes mean cut off or switched
+     * off.
+     */
     eyes?: 'none' | 'open' | 'closed' | 'crossed'
-    /** Where they look: right and down, 1 is the rim of the eye. */
+    /** The offset of the pupils to the right and down, where 1 is the rim of the eye. */
     look?: readonly [x: number, y: number]
   } = $props()
   // svelte-ignore state_referenced_locally

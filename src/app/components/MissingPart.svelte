@@ -2,8 +2,11 @@
   import { whyMissing, type Lack } from '../logic/pageFiles'
   import Returning from './Returning.svelte'
 
-  /** A part of the page could not be loaded: says why, and offers what helps. Loaded before that happens. */
-  /** Between two questions while nobody serves the page, ms. */
+  /**
+   * Explains why part of the app failed to load and offers a remedy. This component is loaded in
+   * advance, before any such failure.
+   */
+  /** The delay between checks while the server is unreachable. */
   const ASK_MS = 5000
   let why = $state<Lack | null>(null)
 
@@ -12,7 +15,7 @@
     const entry = document.querySelector('script[type=module][src]')!.getAttribute('src')!
     const ask = async () => {
       const found = await whyMissing(location.pathname, entry)
-      // Whoever has pressed something further down would not see it.
+      // A user who pressed something further down the page would otherwise miss the notice.
       if (why === null) card.scrollIntoView({ block: 'nearest' })
       why = found
       if (found === 'away') timer = setTimeout(ask, ASK_MS)

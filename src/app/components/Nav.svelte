@@ -4,7 +4,10 @@
   import { ENTRIES, entryOf } from '../screenTable'
   import Mark from './Mark.svelte'
 
-  /** Six ways to go. On a phone a bar under the thumb, with "You" in the head; on a wide window all in the head. */
+  /**
+   * The main navigation, with six entries. On a phone it is a bottom bar and "You" is in the
+   * header. In a wide window, all entries are in the header.
+   */
   const { router, session } = useApp()
   const current = $derived(entryOf(router.route.screen))
   const me = $derived(session.live ? session.node.me : null)

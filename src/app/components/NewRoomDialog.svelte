@@ -5,7 +5,7 @@
   import { foundNetwork } from '../state/node/replace'
   import Dialog from './Dialog.svelte'
 
-  /** Sets this browser's own room aside and founds a new one. */
+  /** Archives this browser's own room and founds a new one, after confirmation. */
   let { onclose }: { onclose: () => void } = $props()
   const { session, announcer } = useApp()
 

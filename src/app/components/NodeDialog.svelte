@@ -8,7 +8,7 @@
   import WithSomebody from '../live/WithSomebody.svelte'
   import Dialog from './Dialog.svelte'
 
-  /** One node of the ring: who it is, where it stands, and what can be done to it. */
+  /** Shows the identity and status of one node on the ring, and the actions available for it. */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
   const { session, announcer } = useApp()
 

@@ -2,7 +2,10 @@
   import { useApp } from '../context'
   import JoinPanel from './JoinPanel.svelte'
 
-  /** Instead of what only a full node knows: why it is not here, and the way to it. The Node screen makes a light node a full one. */
+  /**
+   * A placeholder for content that needs a full node. It offers to join if no node is running. On a
+   * light node it shows only an explanation, because the Node screen changes the role.
+   */
   let { needsNode, needsFull = '' }: { needsNode: string; needsFull?: string } = $props()
   const { session } = useApp()
 </script>

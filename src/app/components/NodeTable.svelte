@@ -4,7 +4,7 @@
   import { RING_TABLE_ROWS, type RingNode } from '../logic/ring'
   import Agent from './Agent.svelte'
 
-  /** Everybody round the clock as rows, with what the picture has no room for. */
+  /** Lists the ring's nodes in a table, with the details that do not fit on the ring. */
   let { nodes, onpick }: { nodes: readonly RingNode[]; onpick: (node: RingNode) => void } = $props()
   const { session } = useApp()
 
@@ -14,7 +14,7 @@
   const height = (value: number | null) => (value === null ? '' : `#${value}`)
 </script>
 
-<!-- A region that scrolls must be reachable by keyboard. -->
+<!-- A scrollable region must be reachable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="table scroll-x" role="group" aria-label={t.now.nodes} tabindex="0">
   <table>

@@ -2,10 +2,13 @@
   import Student from '../classroom/Student.svelte'
   import ConditionBanner from './ConditionBanner.svelte'
 
-  /** What a node's owner is told on every screen: what is amiss, and what the class does. */
+  /**
+   * The notices shown on every screen while a node is running: the condition banner and the class
+   * panel.
+   */
   let isTaught = $state(false)
 </script>
 
-<!-- What an experiment does is told by the class. -->
+<!-- During an experiment, the class panel explains the effects instead of the banner. -->
 {#if !isTaught}<ConditionBanner />{/if}
 <Student bind:isTaught />

@@ -3,8 +3,9 @@
   import { plainNumber, readNumber, type NumberRule } from '../logic/typedNumber'
 
   /**
-   * A number of a form. What is wrong with it stands below it, and a form that the browser checks is not sent with it. Null is handed on as long as nothing can be made of what stands
-   * there: a beginning of it is not what was typed.
+   * A number field for forms. It shows its error below the input and blocks submission through the
+   * browser's form validation. While the text is invalid it reports null, because a valid prefix is
+   * not the number that the user typed.
    */
   let {
     rule,
@@ -14,16 +15,19 @@
     ...rest
   }: {
     rule: NumberRule
-    /** In units of the last place; null: empty. */
+    /** The value in units of the last decimal place, or null if the field is empty. */
     value: number | null
     onvalue: (value: number | null) => void
-    /** May be left empty. */
+    /** Whether the field may be left empty. */
     optional?: boolean
   } & Omit<HTMLInputAttributes, 'value'> = $props()
   const errorId = $props.id()
 
   let input = $state<HTMLInputElement>()
-  /** What stands in the field, as long as it is about the value that it left behind. */
+  /**
+   * The typed text and the value that resulted from it. The text is shown only while `value` still
+   * matches.
+   */
   let typed = $state.raw<{ text: string; value: number | null } | null>(null)
   const own = $derived(typed !== null && typed.value === value ? typed.text : null)
   const error = $derived(own === null ? '' : errorOf(own))
@@ -36,7 +40,7 @@
     return read.ok || isLeftOut(text) ? '' : read.message
   }
 
-  /** The browser's own bubble would cover the sentence that stands here already. */
+  /** Suppresses the browser's validation bubble, which would cover the error below the field. */
   function point(event: Event & { currentTarget: HTMLInputElement }) {
     event.preventDefault()
     const { currentTarget } = event
@@ -66,7 +70,7 @@
 
 <style>
   .error {
-    /* On a line of its own, also where the field stands in a row. */
+    /* Give the error its own line, even when the field is in a row. */
     flex: 1 0 100%;
   }
   [aria-invalid='true'] {

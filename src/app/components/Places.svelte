@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Screens that belong together, side by side. */
+  /** A row of links to related screens, with the current one highlighted. */
   let { label, places }: { label: string; places: readonly { href: string; text: string; isHere?: boolean; onclick?: () => void }[] } = $props()
 </script>
 

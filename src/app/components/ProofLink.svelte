@@ -3,7 +3,10 @@
   import { useApp } from '../context'
   import { proofHref } from '../routes'
 
-  /** Beside a number: the way to its proof. Only a live node has one to give. */
+  /**
+   * Links a value to its proof. Shown only on a live node, because the simulation provides no
+   * proofs.
+   */
   let { subject, what }: { subject: string; what: string } = $props()
   const { session } = useApp()
 </script>

@@ -1,7 +1,10 @@
 <script lang="ts">
   import encodeQR from 'qr'
 
-  /** An address that a phone reads. `plain`: fewer and larger squares, for one that is read from the back row. */
+  /**
+   * Renders an address as a QR code. `plain` lowers the error correction, which gives fewer and
+   * larger squares that scan from further away.
+   */
   let { text, label, plain = false }: { text: string; label: string; plain?: boolean } = $props()
   const modules = $derived(encodeQR(text, 'raw', { border: 2, ...(plain && { ecc: 'low' as const }) }))
   const path = $derived(modules.flatMap((row, y) => row.map((on, x) => (on ? `M${x} ${y}h1v1h-1z` : ''))).join(''))

@@ -22,7 +22,8 @@
 
   async function restart() {
     const result = await session.tab.submit({ kind: 'reanchor' })
-    // Asked for a second time, or by a second tab with the same key: it is done already.
+    // A duplicate means that the restart was already requested, here or by another tab with the
+    // same key.
     done = result.ok || result.code === 'duplicate'
     error = result.ok || done ? '' : result.message
   }

@@ -4,13 +4,16 @@
   import { useApp } from '../context'
   import { saveFile } from '../saveFile'
 
-  /** The room, or this page, has gone on without this tab: why, what stays, and one tap to be in it again. */
+  /**
+   * Shown when this tab's chain, room or app version is out of date, or the app failed to load. It
+   * explains why and what is preserved, and offers a button to continue.
+   */
   let { why }: { why: 'chain' | 'room' | 'rules' | 'earlier' | Lack } = $props()
   const { session, announcer } = useApp()
   const { settings, tab } = session
   const id = $props.id()
   const words = $derived(r[why])
-  /** What is lost by going on, if nobody saves it. */
+  /** Whether continuing leaves data behind that the user may want to save first. */
   const keeps = $derived(why === 'chain' || why === 'room' || why === 'earlier')
   let working = $state(false)
 

@@ -18,8 +18,13 @@
   import Votes from './Votes.svelte'
 
   /**
-   * Whoever is here sits round the clock, and the next block lies on the table. `onseat`: there is a free seat, and this is what taking it does. `open`: what the nodes say to each other is
-   * seen, message by message; else blocks and votes fly to the table. `torn`: the room is in two parts that cannot hear each other, with so many of the nodes in the first.
+   * Draws the nodes in a ring around the clock, with the proposals for the next block in the
+   * centre.
+   * - `onjoin`: if set, the ring has a free slot, and pressing it calls this function.
+   * - `showsMessages`: animates every message between nodes. Otherwise, only proposals and votes
+   *   move to the centre.
+   * - `firstHalfCount`: the number of nodes in the first half of a partition, or null if there is
+   *   no partition.
    */
   let {
     view,
@@ -38,36 +43,45 @@
   } = $props()
   const { session } = useApp()
 
-  /** A finger hits 44 px. */
+  /** The space per node on the ring: a 44 px touch target plus a gap. */
   const TILE_PX = 48
-  /** From here on, faces are smaller. */
+  /** With more nodes than this, avatars are smaller. */
   const FEW = 8
-  /** Makers whose blocks lie on the table; more have no room there. */
+  /** The most proposals that fit in the centre of the ring. */
   const MAKERS = 6
   const DROPPED_SHOWN_MS = 3000
-  /** Waiting longer than this, one is told why. */
+  /** Loading that takes longer than this shows an explanation. */
   const SLOW_MS = 5000
-  /** For this share of the time to the next block the winner of the last one is pleased, and everybody looks at the chain. */
+  /**
+   * For this fraction of the block interval, the last winner celebrates and all avatars look
+   * towards the chain.
+   */
   const PLEASED = 0.45
-  /** How much wider than high the ring is at most: beyond that it is no ring. */
+  /** The largest ratio of width to height at which the layout still looks like a ring. */
   const STRETCH = 1.3
-  /** Where blocks come faster, each one and its votes are simply there: half of the time something would fly. Only the chain moves on. */
+  /**
+   * With a shorter block interval, proposals and votes appear without animation, which would
+   * otherwise run half of the time. Only the chain still slides.
+   */
   const UNHURRIED_MS = 3000
-  /** So long the stroke of midnight waits to be shown with what it brings: a node tells of a round within this time. */
+  /**
+   * How long the clock's update at the start of a round waits to share a paint with the round's
+   * data. A node reports a new round within this time.
+   */
   const STRIKE_MS = 450
-  /** Each is over before the next thing happens. */
+  /** These animations are short enough to finish before the next event. */
   const TOSS_MS = 200
   const SIT_DOWN_MS = 260
 
   const seen = new Seen()
-  /** Beside the chain there is room for it to come from the left. */
+  /** In a wide window the ring is beside the chain, which then enters from the left. */
   const wide = matchMedia('(min-width: 960px)')
   const reduced = matchMedia('(prefers-reduced-motion: reduce)')
   let isBeside = $state(wide.matches)
   let size = $state(0)
   let across = $state(0)
   let dropped = $state(0)
-  /** Until the next block, and the share of the interval that has passed. */
+  /** The time until the next block. `share` is the elapsed fraction of the interval. */
   let remaining = $state(0)
   let share = $state(0)
   let slow = $state(false)
@@ -76,7 +90,10 @@
   const radius = $derived(Math.max(0, size / 2 - (isCrowd ? 30 : 46)))
   const fits = $derived(Math.max(5, Math.min(RING_NODES, Math.floor((2 * Math.PI * radius) / TILE_PX) - (onseat ? 1 : 0))))
   const onRing = $derived(nodes.slice(0, fits))
-  /** On a phone there is more room at the sides than above: names keep clear of the clock. Messages need a circle. */
+  /**
+   * A phone has more space at the sides than above, so stretching keeps the names clear of the
+   * clock. The message animation needs a circle.
+   */
   const stretch = $derived(isBeside || open ? 1 : Math.min(STRETCH, Math.max(1, (across / 2 - 46) / radius)))
   const places = $derived(ringPlaces(onRing.length + (onseat ? 1 : 0), isBeside ? 'left' : 'top').map(({ x, y }) => ({ x: x * stretch, y })))
   const placeByKey = $derived(new Map(onRing.map((node, i) => [node.publicKey, places[i]!])))
@@ -93,7 +110,10 @@
   const leading = $derived(Math.max(0, ...(round?.candidates.map(c => c.votes) ?? [])))
   const pleased = $derived(!isCrowd && head !== null && head.height > 0 && head.status !== 'tentative' && share < PLEASED && !still() ? head.proposer : null)
 
-  /** What people said to each other a moment ago, by who said it. The dial looks again several times a round. */
+  /**
+   * The latest speech bubble of each agent. Reading `share` re-evaluates this several times per
+   * round, so that old bubbles expire.
+   */
   const said = $derived(share >= 0 && !isCrowd ? sayings(view.events, view.now()) : new Map<string, string>())
 
   $effect(() => {
@@ -109,7 +129,7 @@
       const strikes = round && next >= round.startAt
       forget = showAround((next - view.now()) / view.pace, () => read(Math.max(next, view.now())), strikes ? STRIKE_MS : undefined)
     }
-    // Who looks anew, or at a new round, sees the time with it.
+    // Update the time in the same paint as the new round, or as soon as the ring becomes visible.
     show(() => read(view.now()))
     return () => forget()
   })
@@ -129,23 +149,30 @@
     return () => clearTimeout(timer)
   })
 
-  /** Whoever closes a laptop sleeps; a node that was cut off or switched off on purpose is out. */
+  /**
+   * A node that has dropped out is drawn asleep. A node that was deliberately cut off or switched
+   * off has crossed eyes.
+   */
   const eyesOf = (node: RingNode) => (node.cut || (!node.online && node.index !== null) ? 'crossed' : node.online ? 'open' : 'closed')
-  /** At the table; after a block has won, at where the chain begins. */
+  /**
+   * Avatars look at the centre or, just after a block has won, at the point where the chain enters.
+   */
   const lookOf = ({ x, y }: Place): readonly [number, number] => {
     if (pleased === null) return [-x, -y]
     const [right, down] = isBeside ? [-1 - x, -y] : [-x, -1 - y]
     const far = Math.hypot(right, down) || 1
     return [right / far, down / far]
   }
-  /** A block comes from the seat of its maker, once. */
+  /** Moves a proposal from its proposer's position to the centre, once. */
   const toss = (block: HTMLElement) =>
     untrack(() => {
       const from = placeByKey.get(block.dataset.maker!)
       if (from && !isHurried()) glide(block, left => ({ transform: `translate(${left * from.x * radius}px, ${left * from.y * radius}px)` }), TOSS_MS)
     })
   let isSettled = false
-  /** Whoever comes later drops into the seat, and oneself. */
+  /**
+   * Drops a node into its position if it joined after the first render or is this tab's own node.
+   */
   const sitDown = (seat: Element) => {
     if (isSettled || seat.classList.contains('mine')) glide(seat, left => ({ transform: `translateY(${-1.5 * left}rem)`, opacity: 1 - left }), SIT_DOWN_MS)
   }
@@ -219,7 +246,6 @@
 </section>
 
 <style>
-  /* After a resize the places of the nodes follow a frame later; until then they may not widen the page. */
   section {
     display: grid;
     justify-items: center;
@@ -231,7 +257,10 @@
     width: var(--ring, 100%);
     aspect-ratio: 1;
   }
-  /* What the clock says changes each second: it moves nothing else. */
+  /*
+   * The clock's text changes every second. Containment stops that from affecting the rest of the
+   * layout.
+   */
   .centre {
     contain: strict;
     position: absolute;
@@ -241,7 +270,7 @@
     justify-items: center;
     pointer-events: none;
   }
-  /* Of the dial's colour: messages fly past behind the words. */
+  /* The text has the dial's background colour, so that messages pass behind it. */
   .centre p {
     padding: 0 0.3em;
     border-radius: 99px;
@@ -256,7 +285,7 @@
     gap: 3px;
     height: 22px;
   }
-  /* A small block each; the one that wins stays. */
+  /* Each proposal is drawn as a small block. */
   .makers span {
     display: grid;
     place-items: center;
@@ -289,7 +318,10 @@
     pointer-events: none;
     transition: transform 0.4s;
   }
-  /* The halves of a torn room, right and left; beside the chain above and below. */
+  /*
+   * The halves of a partition move apart: right and left, or up and down when the ring is beside
+   * the chain.
+   */
   .first {
     transform: translateX(13px);
   }
@@ -328,7 +360,7 @@
     background: var(--accent-soft);
     box-shadow: 0 0 0 6px var(--accent-soft);
   }
-  /* It is here, and has no vote yet. */
+  /* A node that is present but does not vote yet. */
   li button.observer:not(.mine) {
     border: 2px dotted var(--edge);
   }
@@ -369,7 +401,7 @@
   ul.dense .name {
     display: none;
   }
-  /* No room for more between the upper nodes. */
+  /* A small ring has no space for these labels between the upper nodes. */
   @container (max-width: 280px) {
     .when,
     .votes {

@@ -5,7 +5,11 @@
   import { Flights, STILL_STEP_MS } from '../flights'
   import { PULSE_MARGIN } from '../ringPainter'
 
-  /** Messages in flight between the nodes. The nodes above them say the same in text. @prop still whole lines instead of moving dots */
+  /**
+   * Animates the messages in flight between nodes. The canvas is decorative, because the nodes
+   * above it give the same information as text. When `isStatic` returns true, it draws whole lines
+   * instead of moving dots.
+   */
   let {
     view,
     places,
@@ -15,7 +19,10 @@
     ondropped
   }: { view: NodeState; places: ReadonlyMap<Hex, Place>; radius: number; seen: boolean; still: () => boolean; ondropped: (count: number) => void } = $props()
 
-  /** A message is on screen for at least this long: a direct link takes a few milliseconds, which nobody can see. */
+  /**
+   * Bounds on how long a message is shown. A direct connection takes only a few milliseconds, which
+   * is too short to see.
+   */
   const PULSE_MIN_MS = 520
   const PULSE_MAX_MS = 2500
 
@@ -62,7 +69,10 @@
     translate: -50% -50%;
     aspect-ratio: 1;
     pointer-events: none;
-    /* A canvas cannot read `light-dark()`: the painter takes the resolved colour of a lost message from its element. */
+    /*
+     * A canvas cannot resolve `light-dark()`, so the painter reads the colour for lost messages
+     * from this element's computed style.
+     */
     color: var(--bad);
   }
 </style>

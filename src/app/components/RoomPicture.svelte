@@ -10,8 +10,10 @@
   import NodeTable from './NodeTable.svelte'
 
   /**
-   * The picture of a room: words and chain on the left, the clock on the right; on a phone from top to bottom. `act`: what can be done, in reach of the thumb; beside the clock above the chain
-   * or `below` it. `open`, `torn`: as of the ring.
+   * Lays out a room with the heading and the chain on the left and the ring on the right, or
+   * stacked on a phone. `actions` renders the buttons, which stay within thumb reach on a phone. In
+   * a wide window they are above the chain, or under it if `below` is set. `onjoin`,
+   * `showsMessages` and `firstHalfCount` are passed to the ring.
    */
   let {
     nodes,
@@ -79,14 +81,17 @@
   .foot {
     display: contents;
   }
-  /* What can be done with the others is in sight, too. */
+  /* A smaller ring keeps the action buttons in view. */
   .live {
     --ring: min(100%, 25rem, max(16rem, 100dvh - 33.5rem));
   }
   .live header > :global(.muted) {
     display: none;
   }
-  /* Nobody sits at the top, where the chain comes in. What is read and pressed there lies above the clock's square. */
+  /*
+   * The ring has no node at the top, where the chain enters, so text and buttons can overlap that
+   * part of its box.
+   */
   .clock {
     order: 1;
     margin-top: -1.75rem;
@@ -94,7 +99,7 @@
   .chain {
     position: relative;
   }
-  /* Older blocks fade away. A colour over them costs a painting less than a mask. */
+  /* Fade out older blocks. A gradient overlay is cheaper to paint than a mask. */
   .chain::before {
     content: '';
     position: absolute;
@@ -104,7 +109,7 @@
     background: linear-gradient(90deg, var(--ground), transparent);
     pointer-events: none;
   }
-  /* Room for what somebody says up there. */
+  /* Leave space for the speech bubbles of the top nodes. */
   .live .clock {
     margin-top: -1rem;
   }
@@ -115,7 +120,7 @@
   .act {
     order: 2;
   }
-  /* The way in stays in reach of the thumb, above the bar. */
+  /* Keep the join button within thumb reach, above the navigation bar. */
   .act:has(:global(.join)) {
     position: sticky;
     bottom: 4.25rem;
@@ -126,13 +131,16 @@
     font-weight: 600;
     cursor: pointer;
   }
-  /* The way of the next block: from the clock to the end of the chain. */
+  /* The path of the next block, from the clock to the end of the chain. */
   .chain:has(:global(a))::after {
     content: '';
     position: absolute;
   }
   @media (min-width: 360px) and (max-width: 959px) {
-    /* The newest block stands above the clock, and a line runs down to it, behind its face. Beside the block is room for why it won. */
+    /*
+     * The newest block is above the clock, and a line runs down from it behind the dial. The reason
+     * why it won is beside the block.
+     */
     .picture {
       grid-template-columns: calc(50% + 4.25rem) minmax(0, 1fr);
       align-items: start;
@@ -145,7 +153,7 @@
     .act {
       grid-column: 1 / -1;
     }
-    /* However long it is, it moves nothing. */
+    /* A long sentence must not shift the layout. */
     .said {
       height: 0;
     }
@@ -155,7 +163,7 @@
     }
   }
   @media (min-width: 960px) {
-    /* The chain lies at half the height, where the clock's middle is, and reaches up to its face. */
+    /* The chain is level with the centre of the clock and extends to the dial. */
     .picture {
       --ring: min(46vw, 36rem, max(24rem, 100dvh - 9.5rem));
       grid-template-columns: minmax(0, 1fr) var(--ring);

@@ -1,5 +1,8 @@
 <script lang="ts" generics="Value extends string">
-  /** One choice of few, as real radio buttons: arrows move, Tab passes. */
+  /**
+   * Selects one of a few options. It uses native radio buttons, so the arrow keys change the
+   * selection and Tab leaves the group.
+   */
   let { label, options, value = $bindable() }: { label: string; options: readonly (readonly [Value, string])[]; value: Value } = $props()
   const name = $props.id()
 </script>

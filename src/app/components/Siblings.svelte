@@ -4,7 +4,10 @@
   import { entryOf } from '../screenTable'
   import Places from './Places.svelte'
 
-  /** The screens of one entry. Nothing where there is but one; the lab needs the room, and leads on by itself. */
+  /**
+   * Links to the screens of the current navigation entry. Hidden if there is only one, and in the
+   * lab, which needs the space and has its own links.
+   */
   const { router } = useApp()
   const entry = $derived(entryOf(router.route.screen))
 </script>

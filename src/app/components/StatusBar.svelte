@@ -4,7 +4,10 @@
   import { familyName, rulesName } from '../logic/families'
   import Why from './Why.svelte'
 
-  /** Always there: connection, height, final height, and whether this node votes. */
+  /**
+   * The status bar on every screen. It shows the connection, the height, the final height and
+   * whether this node votes.
+   */
   const { session, router } = useApp()
 
   const status = $derived(session.view.status)
@@ -60,7 +63,10 @@
     font-size: var(--step-small);
     font-variant-numeric: tabular-nums;
   }
-  /* The lab has runs of its own: the practice room's numbers would be taken for theirs. */
+  /*
+   * Hidden in the lab, where the practice room's numbers would be mistaken for those of the lab's
+   * run.
+   */
   .aside {
     visibility: hidden;
   }
@@ -98,7 +104,7 @@
   .good {
     color: var(--good);
   }
-  /* A row of its own height: the link is a target of 24 px there. */
+  /* The link must be a touch target at least 24 px high. */
   li a {
     display: inline-grid;
     align-content: center;
@@ -106,7 +112,7 @@
     color: inherit;
   }
   @media (max-width: 719px) {
-    /* The picture says it all, and needs the room. */
+    /* On a small screen, the room overview already shows these details and needs the space. */
     .wide,
     .narrow,
     .practice {

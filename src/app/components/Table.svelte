@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte'
   import Sideways from './Sideways.svelte'
 
-  /** A table with a plain head; `children` are its rows. */
+  /** A table with a simple header row. `children` renders the body rows. */
   let { label, columns, children }: { label: string; columns: readonly string[]; children: Snippet } = $props()
 </script>
 

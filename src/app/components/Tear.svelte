@@ -1,10 +1,16 @@
 <script lang="ts">
   import type { Place } from '../logic/ring'
 
-  /** Runs through a room whose halves cannot hear each other: from where the chain comes in to between the last of the first half and the first of the second. */
+  /**
+   * Draws a jagged line through a partitioned ring, from where the chain enters to the boundary
+   * between the two halves.
+   */
   let { places, radius, size, torn, fromLeft }: { places: readonly Place[]; radius: number; size: number; torn: number; fromLeft: boolean } = $props()
 
-  /** Of each of the two pieces, and how far they stick out: paper that was torn, not a saw. */
+  /**
+   * The number of teeth in each of the two segments, and their depth. The line should resemble torn
+   * paper rather than a saw.
+   */
   const TEETH = 7
   const TOOTH_PX = 7
 
@@ -12,7 +18,7 @@
     const [last, next] = [places[torn - 1]!, places[torn]!]
     const [x, y] = [last.x + next.x, last.y + next.y]
     const far = Math.hypot(x, y) || 1
-    // From the rim of the clock, for the chain is the last that both halves have.
+    // Start at the rim of the clock, because both halves still share the chain outside it.
     const rim = -0.68 * radius
     const start = fromLeft ? ([rim, 0] as const) : ([0, rim] as const)
     return `M${start.join(' ')}${teeth(start, [0, 0])}${teeth([0, 0], [(x / far) * (radius + 30), (y / far) * (radius + 30)])}`

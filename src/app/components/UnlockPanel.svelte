@@ -5,7 +5,10 @@
   import Dialog from './Dialog.svelte'
   import Mark from './Mark.svelte'
 
-  /** A start that met a key under a passphrase: asks for it, says when it is another one, and offers the way out for who has lost it. */
+  /**
+   * Asks for the passphrase when the node's key is locked at start-up. It reports a wrong
+   * passphrase and lets a user who has lost it discard the key.
+   */
   let { agent }: { agent: { publicKey: string; name: string } } = $props()
   const { session } = useApp()
   let passphrase = $state('')

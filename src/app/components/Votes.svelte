@@ -4,20 +4,25 @@
   import { glide } from '../motion'
   import type { NodeState } from '../state/nodeState.svelte'
 
-  /** Votes fly to the table, a dot each. What is counted stands there in words. */
+  /**
+   * Animates each vote as a dot that moves to the centre of the ring, where the count is shown as
+   * text.
+   */
   let { view, places, radius, isStill }: { view: NodeState; places: ReadonlyMap<Hex, Place>; radius: number; isStill: () => boolean } = $props()
 
-  /** An eye can follow it, and it has arrived before the block is final. */
+  /** Slow enough to follow by eye, and fast enough to arrive before the block is final. */
   const FLIGHT_MS = 260
 
   const dots = $derived([...places.keys()].map(voter => ({ voter, ...view.markOf(voter) })))
 
-  /** The second round of votes says the same again, so it is not shown. */
+  /**
+   * Animates the first round of votes. The second round would look the same, so it is not shown.
+   */
   function fly(sky: HTMLElement, pulses: readonly Pulse[]) {
     const voters = new Set(pulses.filter(({ kind, lost }) => !lost && kind === 'vote').map(({ from }) => from))
     for (const [i, { voter }] of dots.entries()) {
       const [from, dot] = [places.get(voter), sky.children[i]]
-      // Whoever has come with this very update has no dot yet.
+      // A voter that joined in this same update has no dot yet.
       if (from && dot && voters.has(voter))
         glide(dot, left => ({ transform: `translate(${left * from.x * radius}px, ${left * from.y * radius}px)`, opacity: left }), FLIGHT_MS)
     }
@@ -37,7 +42,7 @@
     position: absolute;
     inset: 50% auto auto 50%;
   }
-  /* Each is there all the time, so that a vote changes nothing in the page but where its dot is seen. */
+  /* Every dot stays in the DOM, so a vote changes only the position and opacity of its dot. */
   i {
     position: absolute;
     inset: -4px;

@@ -3,7 +3,7 @@
   import { useApp } from '../context'
   import type { Question } from '../why/question'
 
-  /** Beside whatever it asks about. All answers open in one panel. */
+  /** A "Why?" button to place next to its subject. All such buttons open the same panel. */
   let { about }: { about: Question } = $props()
   const { overlay, session } = useApp()
 </script>

@@ -10,13 +10,13 @@
   import Why from './Why.svelte'
   import Words from './Words.svelte'
 
-  /** The newest decided block and one sentence why it won. */
+  /** Shows the latest decided block, with one sentence on why it won. */
   let { view }: { view: NodeState } = $props()
   const { session } = useApp()
 
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const line = $derived<Line | null>((head && view.lines.get(head.height)) ?? null)
-  /** Those of the block's height: an authority may have changed them since. */
+  /** The rules at the block's height, which the authority may have changed since. */
   const rules = $derived(line?.rules ?? view.rules)
   const sentence = $derived(
     head &&
@@ -24,11 +24,11 @@
         ? t.story.tentative(session.live && head.proposer === view.me?.publicKey ? null : head.proposerName)
         : storyText(line?.candidates ?? [], head, rules, session.live))
   )
-  // The round was over before this page looked: the node still knows its order.
+  // If the round ended before this page saw it, fetch the proposer ranking from the node.
   $effect(() => {
     if (!head || head.height === 0 || line) return
     const { hash, height } = head
-    // By the time of the answer another network may be shown.
+    // A different network may be shown by the time the reply arrives.
     const asking = view
     void session.block(hash).then(result => {
       if (result.ok && result.value.candidates.length > 0) asking.rememberLine(height, result.value)

@@ -1,4 +1,4 @@
-/** What the screen of alliances says; loaded with it. */
+/** Text for the Allies screen. */
 import type { AlliancePurpose, AllianceStatus } from '../../bridge/alliances'
 import { interval, duration } from '../logic/format'
 import { listed, plural } from './en'

@@ -1,4 +1,4 @@
-/** Texts of the audit trail on the page of a block. */
+/** Text for the audit trail on the Block screen, which lists the state changes a block made. */
 const FIELDS: Record<string, string> = {
   lastActivity: 'last active at',
   blocksMade: 'blocks made',

@@ -16,7 +16,7 @@ export const chainText = {
   tree: 'Tree',
   table: 'Table',
   legend: '✓ won, ✕ another block won, outlined: yours',
-  /** Of a block that lost: nobody asked for its contents. */
+  /** Shown for a losing block whose body was never requested. */
   notSent: 'not sent',
   viewLabel: 'Show blocks as',
   empty: 'No blocks yet.',

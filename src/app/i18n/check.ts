@@ -1,4 +1,4 @@
-/** Texts of the check of a block without its state. */
+/** Text for the stateless block check, which verifies a block from its witness. */
 const FINDINGS: Record<string, string> = {
   'bad-signature': 'a signature of an agent does not hold',
   'bad-transaction': 'a transaction cannot be read',

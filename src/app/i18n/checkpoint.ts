@@ -1,4 +1,7 @@
-/** What is said about a room link that names a block to begin at: by whoever shares it, whoever opens it, and the light node that has begun there. */
+/**
+ * Text for room links that carry a trusted checkpoint. It appears in the invite dialog, on the join
+ * screen and on a light node that started from the checkpoint.
+ */
 import { duration, shortHash } from '../logic/format'
 
 export const checkpointText = {

@@ -1,10 +1,13 @@
-/** What a class says: the wall, the teacher's screen and the students' pages; loaded with them. */
+/** Text for a class: the projector view, the teacher's screen and the students' pages. */
 import type { ExperimentName } from '../../bridge/classroom'
 import { plural } from './en'
 
 const seconds = (ms: number): string => plural(Math.max(1, Math.round(ms / 1000)), 'second')
 
-/** Of each experiment: what the teacher presses, what the class is asked before, and what it is told while it goes on. */
+/**
+ * For each experiment: the teacher's button, the question that the class answers beforehand, and
+ * the headline shown while the experiment runs.
+ */
 const experiments: Readonly<Record<ExperimentName, { name: string; about: string; ask: string; options: readonly string[]; now: string; nowMore: string }>> = {
   split: {
     name: 'Split the room',
@@ -68,7 +71,7 @@ export const classText = {
   lostTab: 'The tab that directs the room is gone. Open another one and take part: it takes that place, and the class goes on.',
   lost: 'The server does not answer. This page comes back by itself when it does.',
 
-  // ------------------------------------------------------------------------------------------------------------ wall
+  // -------------------------------------------------------------------------------- projector view
   wayIn: 'The way in',
   qr: 'QR code of the address',
   here: (n: number) => (n === 0 ? 'Nobody is here yet.' : n === 1 ? 'One of us is here.' : `${n} of us are here.`),
@@ -138,7 +141,7 @@ export const classText = {
     pause: 'And on we go.'
   },
 
-  // --------------------------------------------------------------------------------------------------------- teacher
+  // --------------------------------------------------------------------------------------- teacher
   code: (letters: string) => `Class ${letters}`,
   wall: 'Show the wall',
   next: 'Next class',
@@ -196,7 +199,7 @@ export const classText = {
   goOn: 'Go on with the class',
   can: 'You direct the room, and students see what you do. Nobody’s votes, keys or balances are yours.',
 
-  // ---------------------------------------------------------------------------------------------------------- letters
+  // ------------------------------------------------------------------------------------ class code
   letters: {
     open: 'I have six letters from a class',
     label: 'Six letters from the wall, or the address beside them',
@@ -222,7 +225,7 @@ export const classText = {
     server: 'Whoever has started the server opens that screen by the address that the terminal shows.'
   },
 
-  // --------------------------------------------------------------------------------------------------------- student
+  // --------------------------------------------------------------------------------------- student
   student: {
     in: (letters: string, n: number) => `Class ${letters}, ${n === 1 ? 'you are the first' : `${n} are in`}`,
     name: 'Your name on the wall',

@@ -1,11 +1,11 @@
-/** The one thing to know about a live node, and what to do about it; loaded with the first node. */
+/** Text for the banner that reports a live node's most important problem and its remedies. */
 import type { SyncingView } from '../../bridge/views'
 import { byteSize, duration } from '../logic/format'
 import type { WayOut } from '../logic/wayOut'
 import { plural } from './en'
 import { pauseText } from './pause'
 
-/** Whole minutes, or hours where there are many: as people say by how much a clock is wrong. */
+/** Formats a clock offset in whole minutes, or in whole hours from 90 minutes upwards. */
 const byHowMuch = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(ms / 60_000), 'minute') : plural(Math.round(ms / 3_600_000), 'hour'))
 
 export const conditionText = {

@@ -1,4 +1,4 @@
-/** What is said about conflicts between agents; loaded with the screens that show them. */
+/** Text for conflicts, the on-chain disputes about an agent's contradictory actions. */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView } from '../../bridge/conflicts'
 import { duration } from '../logic/format'
 import { plural } from './en'
@@ -16,7 +16,10 @@ function consequence({ kind, subject: { name }, stake }: Pick<ConflictView, 'kin
   return `${name} loses ${stake ?? 0} of 1000 reputation.`
 }
 
-/** Which of the rule's two conditions decides: a third of the validators' number has spoken, and one side has more than half of the weight. */
+/**
+ * Explains a conflict's outcome. A decision needs at least as many opinions as a third of the
+ * validators, and more than half of their weight on one side.
+ */
 function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: ConflictView): string {
   if (tally === null || validators === null || voicesNeeded === null)
     return 'The state in which the voices were weighed is no longer here. The record on the chain has the outcome.'

@@ -1,6 +1,8 @@
 /**
- * Everything the page says, in English. Texts with a value in them are functions; `Messages` is the shape that another language must have.
- * Sentences that come from a node (reasons, events) are made where the facts are, and are not here.
+ * The English text of the app shell and the Live screen, and helpers shared by all text files.
+ * Messages that contain a value are functions. A translation must have the type `Messages`.
+ *
+ * Text that a node produces, such as status reasons and events, is defined in the node's code.
  */
 import type { Transport } from '../../bridge/views'
 import type { StartStep } from '../state/node/thisTab.svelte'
@@ -9,7 +11,7 @@ import { ANY_FAMILY, FAMILIES } from './families'
 
 export const plural = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
-/** `Moth`, `Moth and Fern`, `Moth, Fern and 3 more`. */
+/** Joins names into a list: `Moth`, `Moth and Fern`, or `Moth, Fern and 3 more`. */
 export const listed = (names: string[], more: number) =>
   more > 0 ? `${names.join(', ')} and ${more} more` : names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']

@@ -1,46 +1,54 @@
 /**
- * How each family of block production, and each of its modes, is told in English. The page knows no rules: names of families and modes arrive as data, and
- * one that is not here is told in the general words of `ANY_FAMILY`.
+ * English text for each family (a rule for choosing proposers) and its modes. Family and mode names
+ * reach the page as data, and a name that is not listed here falls back to `ANY_FAMILY`.
  */
 
-/** Whose block it was, in the words of a sentence: a name, or `You`. */
+/**
+ * Refers to a proposer in a sentence: by name, or in the second person if it is the user's agent.
+ */
 type Who = (name: string, mine: boolean) => string
 const subject: Who = (name, mine) => (mine ? 'You' : name)
 const whose: Who = (name, mine) => (mine ? 'Your' : `${name}’s`)
 
-/** Everything that the page says differently from family to family. */
+/** All text that varies between families. */
 export interface FamilyText {
   name: string
-  /** One sentence: how it comes about whose block it is. */
+  /** One sentence that explains how the winning proposer is chosen. */
   rule: string
-  /** Follows "Five nodes." */
+  /**
+   * Follows "Five nodes." in the first screen's heading, and names the family on the teacher's
+   * screen.
+   */
   question: string
-  /** Above and below the countdown: before the round, and once it runs. */
+  /** The countdown's label before the round starts and while it runs. */
   clock: readonly [before: string, running: string]
-  /** @param time such as `0:07` */
+  /** @param time The formatted countdown, such as `0:07`. */
   emptyIn: (time: string) => string
   noBlockYet: string
-  /** What a newcomer waits for. */
+  /** Explains when a newly joined node will propose its first block. */
   willPropose: string
-  /** Heading of the column with what the order was decided by. */
+  /** The heading of the column that shows the value that determined the ranking. */
   ticket: string
-  /** Why the order is as it is, for the dialog behind "Why?". */
+  /** Explains the ranking in the "Why?" panel. */
   why: string
-  /** Instead of a line in which nobody stands yet. */
+  /** Shown in place of an empty proposer ranking. */
   emptyLine: string
   first: (name: string, mine: boolean) => string
   only: (name: string, mine: boolean) => string
-  /** @param skipped those before the winner, as words */
+  /** @param skipped The names of the proposers ranked above the winner, as a formatted list. */
   fallback: (name: string, mine: boolean, skipped: string) => string
-  /** Whether a place in line means anything to whoever did not win. */
+  /** Whether rank affects the outcome, and is therefore worth showing. */
   places: boolean
 }
 
-/** A family, or a mode, says what it has to say; the rest is said in general. */
+/** The text that a family or mode overrides. Missing entries come from `ANY_FAMILY`. */
 export type FamilyWords = Partial<FamilyText> & {
-  /** In a family of claims: what is different as long as nobody can claim anything, and a draw decides. */
+  /**
+   * Overrides for a claim-based family while no node can make a claim and a lottery decides
+   * instead.
+   */
   drawn?: Partial<FamilyText>
-  /** By name of the mode; `mode` is what a person calls it. */
+  /** Overrides keyed by mode name. `mode` is the display name. */
   modes?: Record<string, Partial<FamilyText> & { mode: string }>
 }
 

@@ -1,4 +1,7 @@
-/** What the chain, block, proof and "Why?" screens say about a block that a checkpoint finalised. */
+/**
+ * Text for a block that was finalised by a recovery checkpoint, shared by the Chain, Block and
+ * Proof screens and the "Why?" panel.
+ */
 export const byCheckpointText = {
   status: 'final by checkpoint',
   title: (height: number) => `The authority’s checkpoint at #${height} made it final, not a quorum.`,

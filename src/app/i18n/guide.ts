@@ -1,13 +1,13 @@
-/** What the guided first agent says; loaded when somebody asks for it. */
+/** Text for the step-by-step guide to running a first agent. */
 import type { GuideStep } from '../logic/guide'
 
 interface StepText {
   name: string
-  /** What to do, or what to wait for. */
+  /** Tells the user what to do or what to wait for. */
   todo: string
-  /** Said once when it is done. */
+  /** Announced once when the step is completed. */
   done: string
-  /** On the way to where it is done. */
+  /** The label of the link to the screen where the step takes place. */
   go: string
 }
 

@@ -1,4 +1,4 @@
-/** What the help says; loaded with it. */
+/** Text for the help dialog. */
 export const helpText = {
   title: 'Help',
   learn: 'Learn',

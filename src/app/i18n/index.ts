@@ -1,4 +1,7 @@
-/** The language in use. A second one is a second object of type `Messages`, and a choice here (and in `room.ts`, which is loaded later). */
+/**
+ * The active language. To add another, define a second `Messages` object and select it here and in
+ * the lazily loaded text files, such as `room.ts`.
+ */
 import type { Messages } from './en'
 import { en } from './en'
 

@@ -1,4 +1,4 @@
-/** What the invitation says; loaded with it. */
+/** Text for the invite dialog. */
 export const inviteText = {
   title: 'Invite',
   intro: 'Whoever opens this link joins this very network with one tap.',

@@ -1,4 +1,4 @@
-/** What the screen behind a room link says; loaded with it. */
+/** Text for the screen that a room link opens. */
 export const joinText = {
   heading: 'Join a room',
   intro: 'Someone invites you into their network. Your tab becomes one of its nodes.',

@@ -1,4 +1,4 @@
-/** Texts of the passphrase over a key: only the Node screen and a locked start say them. */
+/** Text for protecting a key with a passphrase, used by the Node screen and the unlock panel. */
 import type { KeyProtection } from '../../bridge/api'
 
 export const keyLockText = {

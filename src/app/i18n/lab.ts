@@ -1,4 +1,4 @@
-/** What the lab says: part of the messages, but loaded with the lab. */
+/** Text for the Lab screen. */
 import type { Act, LabKind, Lie } from '../../bridge/lab'
 import { listed, plural } from './en'
 
@@ -7,7 +7,10 @@ const number = (n: number) => NUMBERS[n] ?? String(n)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 const whose = (name: string) => `${name}’s`
 const seconds = (ms: number) => `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
-/** A way is told to the millisecond, a wait is not. */
+/**
+ * Formats durations below a second, such as message delays, in milliseconds, and longer ones in
+ * seconds.
+ */
 const soon = (ms: number) => (ms < 1000 ? `${Math.ceil(ms)} ms` : seconds(ms))
 
 const MESSAGE: Record<LabKind, string> = { block: 'block', vote: 'vote', final: 'final vote', proof: 'proof' }

@@ -1,4 +1,7 @@
-/** What the Learn screen says; loaded with it. The sentences about each message come with the catalogue, which is made from the code. */
+/**
+ * Text for the Learn screen. The descriptions of individual messages are in the generated
+ * catalogue.
+ */
 import type { CatalogueGroup } from '../../bridge/catalogue'
 import type { Status } from '../../bridge/views'
 import { interval, percent } from '../logic/format'
@@ -23,15 +26,17 @@ function payoutText(payout: RoomNumbers['payout']): string {
   return `${amount(milli)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToMakerMilli)} of its fees to its maker`
 }
 
-/** What a chapter tells: sentences, and figures of the room on the screen with their names. */
+/**
+ * A chapter of the Learn screen, with its paragraphs and labelled statistics for the current room.
+ */
 export interface Chapter {
   id: string
   heading: string
   text: readonly string[]
-  /** The sentences are steps. */
+  /** Shows the paragraphs as a sequence of steps. */
   steps?: true
   figures?: (room: RoomNumbers) => readonly [name: string, value: string][]
-  /** Where it can be seen. */
+  /** Links to the screens that show the chapter's subject in action. */
   links: readonly [text: string, href: string][]
 }
 
@@ -134,7 +139,10 @@ export const CHAPTERS: readonly Chapter[] = [
   }
 ]
 
-/** Rules that do not hold, as docs/ASWRITTEN.md names them: a test knows whether the simulator has them. */
+/**
+ * The flawed rules featured on the Learn screen. The ids are those of the simulator's flawed rules,
+ * which a test verifies.
+ */
 export const FAILURES: readonly (readonly [id: string, text: string])[] = [
   ['received-votes-only', 'Count two thirds of the votes that arrived, not of all that there are'],
   ['votes-not-persisted', 'Forget after a crash what one has voted for'],

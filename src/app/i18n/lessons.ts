@@ -1,19 +1,22 @@
-/** What the lessons say; loaded with them. Numbers come from the run that has just been played. */
+/**
+ * Text for the lab's lessons. All numbers in the results come from the simulation that was just
+ * run.
+ */
 import { plural } from './en'
 
 const time = (ms: number) => (ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`)
 
 interface Words {
   title: string
-  /** What is set up, in a sentence or two. */
+  /** Describes the setup in a sentence or two. */
   scene: string
   question: string
   answers: readonly string[]
   why: string
-  /** The same thought in another room, with other luck. */
+  /** A follow-up question that tests the same idea with another seed or another room. */
   again: string
   againAnswers?: readonly string[]
-  /** For whoever teaches: what people often believe, and what to ask them. */
+  /** Notes for the teacher: common misconceptions and questions to ask the class. */
   notes: string
 }
 

@@ -1,4 +1,4 @@
-/** What the levels of the lab say; loaded with them. Numbers come from the run that is judged. */
+/** Text for the lab's levels. All numbers in the verdicts come from the run being checked. */
 import { listed, plural } from './en'
 
 const ms = (time: number) => (time < 1000 ? `${Math.round(time)} ms` : `${(time / 1000).toFixed(1)} s`)

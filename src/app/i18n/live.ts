@@ -19,7 +19,9 @@ export const liveText = {
   lead: (name: string, others: number) => `You are ${name}. ${others === 0 ? 'Nobody can hear you.' : `${plural(others, 'other')} can hear you.`}`,
   lately: 'What happened lately',
   wonBefore: (height: number) => `Your block #${height} won.`,
-  /** In steps that can be read in peace. */
+  /**
+   * Rounds to ten-second steps at first, so that the text does not change while it is being read.
+   */
   ago: (ms: number) => (ms < 10_000 ? 'just now' : ms < 90_000 ? `${Math.floor(ms / 10_000)}0 s ago` : `${duration(ms)} ago`),
 
   doings: 'What you can do now',
@@ -33,7 +35,7 @@ export const liveText = {
   practice: ['Practice nodes', 'They run in your tab'],
   practiceMore: (count: number) => ['One more', `${plural(count, 'practice node')} so far`],
   practiceComes: 'A practice node joins the table.',
-  /** With somebody at the table. */
+  /** Actions in the dialog for another node. */
   ask: 'Ask to be allies',
   asked: (name: string) => `${name} has your offer.`,
   allied: 'You are allies.',

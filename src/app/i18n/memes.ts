@@ -1,4 +1,4 @@
-/** What the studio, the gallery and drawn memes say: part of the messages, but loaded with their screen. */
+/** Text for the Memes screen: the studio, the gallery and the accessible descriptions of memes. */
 import type { TextStyle } from '../../bridge/memes'
 import { byteSize } from '../logic/format'
 import { plural } from './en'

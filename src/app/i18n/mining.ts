@@ -1,4 +1,4 @@
-/** Text for the mining panel. */
+/** Text for the Turns screen. */
 import type { ClaimView, MiningStatus } from '../../bridge/views'
 import type { CheckName, Undelivered } from '../logic/mining'
 import { duration } from '../logic/format'

@@ -1,4 +1,4 @@
-/** What a field says about a number that it does not take. */
+/** Validation messages for number inputs. */
 import { plural } from './en'
 
 export const numberText = {

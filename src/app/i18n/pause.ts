@@ -1,7 +1,10 @@
-/** What every screen says about a paused room and a forced restart. */
+/** Text for a paused room and a forced restart, shared by all screens. */
 import { listed, plural } from './en'
 
-/** Names in one sentence: a class that left together would fill the screen. */
+/**
+ * The most names listed in one sentence. Without a limit, a whole class leaving would fill the
+ * screen.
+ */
 const MAX_NAMES = 6
 
 const nameList = (names: readonly string[]): string => listed(names.slice(0, MAX_NAMES), Math.max(0, names.length - MAX_NAMES))

@@ -1,4 +1,4 @@
-/** What the question to the room says; loaded with it. */
+/** Text for the poll on the Live screen. */
 import { plural } from './en'
 
 export const pollText = {

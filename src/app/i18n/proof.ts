@@ -1,4 +1,4 @@
-/** Texts of the proof screen, in English; loaded with it. */
+/** Text for the Proof screen. */
 import type { StepKind } from '../../core/proof/check'
 import type { GroupKind } from '../logic/proofGroups'
 
@@ -28,7 +28,7 @@ export const proofText = {
   holds: 'This holds',
   broken: 'This does not hold',
   tampered: (count: number) => (count === 1 ? 'One byte was altered by you.' : `${count} bytes were altered by you.`),
-  /** @param height of the state */
+  /** @param height The height of the block whose state the proof refers to. */
   verdict: (what: string, height: number, steps: number) => `${what} as of final block #${height}. All ${steps} steps hold.`,
   verdictBad: (step: number, steps: number) => `Step ${step} of ${steps} is the first that fails. Nothing above it can be trusted.`,
   ownNetwork: 'It ends at the genesis of the network that this tab is in.',
@@ -80,7 +80,7 @@ export const proofText = {
     checkpoint: 'The trusted starting block',
     genesis: 'Genesis to network id'
   } satisfies Record<StepKind, string>,
-  /** @param below the hash that comes from below */
+  /** @param below The hash computed by the previous step, one level lower in the tree. */
   pair: (below: string, siblingLeft: boolean) => (siblingLeft ? `hash(sibling, ${below})` : `hash(${below}, sibling)`),
   links: {
     'known-set': 'The state before has named this very set for this height.',

@@ -1,4 +1,4 @@
-/** What the link beside a number leads to the proof of; on screens that are loaded when they are opened. */
+/** Text for the "check" link beside a value, which opens the proof of that value. */
 export const proofLinkText = {
   label: 'check',
   of: (what: string) => `check ${what}`,

@@ -1,4 +1,7 @@
-/** What is said to somebody whose room, or whose page, has gone on without this tab. */
+/**
+ * Text for the notices shown when the room, its rules or the page's code changed while this tab was
+ * away.
+ */
 import type { ResubmissionReport } from '../../bridge/resubmission'
 import { byteSize } from '../logic/format'
 

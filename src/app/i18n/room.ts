@@ -3,7 +3,7 @@ import type { RoomRules } from '../../bridge/views'
 import { duration, interval } from '../logic/format'
 import { plural } from './en'
 
-/** `Thursday 24 December`. */
+/** Formats a time as its UTC day, such as `Thursday 24 December`. */
 const utcDay = (ms: number): string => new Date(ms).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
 
 const BELOW_A_THIRD = 'Final blocks survive all crashes and partitions, and Byzantine weight below a third.'
@@ -37,7 +37,9 @@ export const roomText = {
     mayInvite: 'May invite members, change the family, and replace missing validators when there is no quorum.',
     nobodyMay: 'The rules stay as they are, unless a quorum of the voters changes them.',
     recovery: 'Recovery',
-    /** For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL. */
+    /**
+     * For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL.
+     */
     recoveries: {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [

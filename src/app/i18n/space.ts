@@ -1,15 +1,15 @@
-/** Text for an agent's plots. */
+/** Text for an agent's plots, the files that it stores for proof of space. */
 import type { PlotView, SpaceView } from '../../bridge/space'
 import { duration, percent } from '../logic/format'
 import { listed, plural } from './en'
 
-/** Sizes of plots are powers of two. */
+/** Bytes per mebibyte. Plot sizes are powers of two, so they are shown in binary units. */
 const MIB = 1024 * 1024
 const size = (bytes: number): string => `${Math.round(bytes / MIB)} MiB`
 
 export const spaceText = {
   heading: 'Space',
-  /** What it is good for here. */
+  /** Explains what disk space is used for in the current room. */
   lead: ({ counts, votes, share, expectedWaitMs }: SpaceView): string => {
     if (!counts && votes)
       return `In this room a vote weighs what its owner’s plots have shown lately. Yours have shown ${percent(1000 * (share ?? 0))} of all space.`
@@ -19,7 +19,10 @@ export const spaceText = {
   },
   pool: ({ others, shared, part }: NonNullable<SpaceView['pool']>): string =>
     `You mine together with ${listed(others, 0)}: whoever of you makes a block, ${shared === 1 ? 'the reward' : `${percent(1000 * shared)} of the reward`} is shared by what each has shown lately. Your part is ${percent(1000 * part)} now.`,
-  /** Null: all of it counts. */
+  /**
+   * Explains the room's per-agent limit on space, or returns null if all of the agent's space
+   * counts.
+   */
   over: ({ countedBytes, votes, plots }: SpaceView): string | null => {
     const kept = plots.reduce((sum, { leaves }) => sum + 32 * leaves, 0)
     if (countedBytes === null || kept <= countedBytes) return null
@@ -35,7 +38,7 @@ export const spaceText = {
   failed: (message: string) => `Nothing was changed. ${message}`,
   list: 'Your plots',
   name: ({ leaves }: PlotView) => (leaves === 0 ? 'A file that is no plot' : size(32 * leaves)),
-  /** @param next height of the block that is being made */
+  /** @param next The height of the block that is currently being decided. */
   state: ({ state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble }: PlotView, next: number): string => {
     if (trouble !== null) return trouble
     if (state === 'making')

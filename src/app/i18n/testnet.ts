@@ -1,4 +1,4 @@
-/** Text for further nodes in this tab. */
+/** Text for the local testnet card, which runs additional nodes in this browser. */
 export const testnetText = {
   note: 'Every further tab of this browser is a new agent with a key and a chain of its own. They find each other, with or without a server.',
   open: 'Open another node in a new tab',

@@ -1,18 +1,18 @@
-/** What the answers behind "Why?" say, in English; loaded when somebody asks. */
+/** Text for the answers in the "Why?" panel. */
 import { listed, plural } from './en'
 
 const NTH = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh']
 const whose = (name: string, mine: boolean) => (mine ? 'your' : `${name}’s`)
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 const votes = (have: number, all: number) => `${have} of ${plural(all, 'vote')}`
-/** Longer ago, a time of day may be yesterday's. */
+/** Times older than this are shown with their date, because the time alone could mean yesterday. */
 const TODAY_MS = 12 * 3_600_000
 const missing = (count: number) => (count === 1 ? 'One vote is missing' : `${count} votes are missing`)
 
 const nothingFinal = (since: string | null) => (since === null ? 'Nothing becomes final' : `Nothing has become final since ${since}`)
 
 export const whyText = {
-  /** `14:03`, or with its day. */
+  /** Formats a time as `14:03`, and adds the date if the time is not recent. */
   time: (at: number, now: number) =>
     new Date(at).toLocaleString('en-GB', { hour: '2-digit', minute: '2-digit', ...(now - at < TODAY_MS ? {} : { day: 'numeric', month: 'short' }) }),
   numbers: 'The numbers',

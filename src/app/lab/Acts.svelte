@@ -5,7 +5,10 @@
   import type { Lab } from './labState.svelte'
   import { indexOf } from './moment'
 
-  /** The run's script: everything that somebody has done, each act with its time. `hidden`: what a level wants to be found out. */
+  /**
+   * Lists the faults in the run's script and lets the user retime or remove them. `hidden` holds
+   * the faults that a level asks the user to discover.
+   */
   let { lab, hidden = [] }: { lab: Lab; hidden?: readonly Act[] } = $props()
 
   const trace = $derived(lab.trace!)
@@ -20,11 +23,17 @@
     })
   })
 
-  /** Virtual time, in seconds to the millisecond: no run of the lab is longer than an hour. */
+  /**
+   * The input format for virtual time: seconds with three decimals, up to the lab's limit of one
+   * hour.
+   */
   const SECONDS = { places: 3, least: 0n, most: 3_600_000n }
-  /** The act whose times are open. */
+  /** The index of the fault whose timing form is open. */
   let edited = $state<number | null>(null)
-  /** What has been typed; it counts once the field is left, for each change is a run of its own. */
+  /**
+   * Times typed but not yet applied. They apply when the field loses focus, because every change
+   * reruns the simulation.
+   */
   let typed: { at?: number | null; until?: number | null; ms?: number | null } = {}
   function change(i: number) {
     const times = Object.fromEntries(Object.entries(typed).filter(([name, time]) => time !== null || name === 'until'))

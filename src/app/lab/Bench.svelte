@@ -37,11 +37,17 @@
   import WhatIf from './WhatIf.svelte'
   import './bench.css'
 
-  /** One run: the picture, its time, and everything that can be done to it. A level has a goal, and begins with a run of its own. */
+  /**
+   * The lab's main view: the diagram of one run, its playback controls and the tools for injecting
+   * faults. With a `level`, it starts from that level's run and checks its goal.
+   */
   let { session, query, level }: { session: Session; query: string; level: Level | null } = $props()
 
   const FIRST: LabScript = { family: 'midnight', mode: 'lowestHash', nodes: 5, seed: 7, acts: [] }
-  /** The third block's votes are under way: something is to be seen at once. */
+  /**
+   * The run opens while the votes for block 3 are in flight, so the first frame shows some
+   * activity.
+   */
   const FIRST_AT = 6120
 
   const hunt = new Hunt(() => session.backend.openSim())
@@ -49,11 +55,11 @@
   let shows = $state<'run' | 'both' | 'rules'>('run')
   let beside = $state.raw<readonly Beside[]>([])
   let isMore = $state(false)
-  /** Somebody's own rules, as they are being written. */
+  /** The source code of the user's custom rules, as it currently reads in the editor. */
   let words = $state('')
   let isWriting = $state(false)
 
-  // The address of a bench is its beginning; another one is another bench.
+  // The URL is read only once. The parent recreates this component when the URL changes.
   const linked = untrack(() => (query === '' ? null : linkOf(query)))
   const isBadLink = untrack(() => query !== '' && linked === null)
   const goal = untrack(() => level)
@@ -64,7 +70,7 @@
   )
   const begin = { script: goal?.script ?? FIRST, at: goal?.at ?? FIRST_AT }
 
-  /** The run that nobody has touched, for whoever judges. */
+  /** The trace of the unmodified run, which level checks use for comparison. */
   let base = $state.raw<Trace | null>(null)
   let guess = $state<number | null>(null)
   const solved =
@@ -76,7 +82,8 @@
         )
 
   async function open() {
-    // A link of another build may name a family that is not here: then the reason stays, and there is something to see.
+    // A link from another build may name a family that this build lacks. In that case, show the
+    // default run and keep the error message.
     if (linked !== null && goal === null) await lab.open(linked.script, linked.at)
     if (lab.trace !== null) return
     const why = lab.failure
@@ -90,7 +97,7 @@
     words = linked?.script.own?.text ?? ''
     isWriting = words !== ''
   })
-  // The simulation of the first screen stands still: nobody sees it here.
+  // Pause the start screen's demo simulation, which is not visible while the lab is open.
   untrack(() => {
     if (!session.live) void session.simulation.setVisible(false)
   })
@@ -100,7 +107,7 @@
     if (!session.live) void session.simulation.setVisible(true)
   })
 
-  // ------------------------------------------------------------------------------------------------------------ a level
+  // ---------------------------------------------------------------------------------------- levels
 
   const ask = $derived(goal === null || goal.answer === null || guess !== null ? undefined : levelText.asks[goal.name])
   const moves = $derived(goal === null || lab.script === null ? 0 : movesIn(goal.script.acts, lab.script.acts))
@@ -112,7 +119,7 @@
   $effect(() => {
     if (goal !== null && verdict?.isSolved === true && ask === undefined && (goal.most === null || moves <= goal.most)) solved?.add(goal.name, moves)
   })
-  // Where rules are compared, all others play the same script.
+  // Levels that compare rules run the same script under every other family.
   $effect(() => {
     if (goal?.comparesRules !== true || lab.script === null) return
     void lab.script
@@ -135,10 +142,10 @@
   const halves = () => add(Array.from({ length: Math.floor(lab.trace!.nodes / 2) }, (_, node) => node))
   const join = () => lab.act(ended(lab.script.acts, tear!, lab.at))
 
-  /** What concerns nobody who is left stays out. */
+  /** Changes the number of nodes and drops the faults that refer to removed nodes. */
   const resize = (nodes: number) => lab.open({ ...lab.script, nodes, acts: actsAmong(lab.script.acts, nodes) }, lab.at)
 
-  /** Of several comparisons only the last one is shown. */
+  /** Numbers the comparisons, so that results from a superseded one are ignored. */
   let comparison = 0
   async function compare(choices: Parameters<typeof others>[1]) {
     const run = ++comparison

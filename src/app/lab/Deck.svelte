@@ -4,7 +4,10 @@
   import Segments from '../components/Segments.svelte'
   import type { Reel, StepBy } from './reel.svelte'
 
-  /** Winds a run: a step back or on, by what is chosen, or by itself. `children`: what else can be done there. */
+  /**
+   * The play, pause and step buttons for a run, with a choice of step size. `children` adds further
+   * buttons to the same row.
+   */
   let { reel, stepBy = $bindable(), inert = false, children }: { reel: Reel; stepBy: StepBy; inert?: boolean; children: Snippet } = $props()
 </script>
 

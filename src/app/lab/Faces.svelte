@@ -3,7 +3,11 @@
   import { provideApp, useApp } from '../context'
   import { markAt } from '../marks/marks'
 
-  /** Nodes of a picture have numbers. `places`: whose mark each has, in the order of joining a room; without it the lab's own. */
+  /**
+   * Gives child components an avatar lookup for lab nodes, which have numbers instead of public
+   * keys. `joinIndices` maps each node to its position in a room's join order, which selects its
+   * avatar. By default, the node's number is used.
+   */
   let { places = [], children }: { places?: readonly number[]; children: Snippet } = $props()
 
   const app = useApp()

@@ -7,7 +7,7 @@
   import type { Lab } from './labState.svelte'
   import { ARRIVED } from './moment'
 
-  /** What one message is, and what can be done to it. */
+  /** Describes the selected message and offers the faults that can be applied to it. */
   let { lab, message }: { lab: Lab; message: MessageName } = $props()
 
   const trace = $derived(lab.trace!)

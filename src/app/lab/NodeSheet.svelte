@@ -8,7 +8,10 @@
   import type { Lab } from './labState.svelte'
   import { FINAL_VOTE, nameOf, outBy, VOTE } from './moment'
 
-  /** What one node knows at this moment, why it waits, and what can be done to it. */
+  /**
+   * Shows what the selected node knows at the current time and what it is waiting for, and offers
+   * the faults that can be applied to it.
+   */
   let { lab, node }: { lab: Lab; node: number } = $props()
 
   const trace = $derived(lab.trace!)
@@ -32,7 +35,10 @@
     tone: 'in' | 'flying' | 'none'
     index: number | null
   }
-  /** The votes that count now: final ones once it has enough of the others. */
+  /**
+   * One row per voter for the node's current phase: votes until it has notarised the block, and
+   * commit votes afterwards.
+   */
   const votes = $derived.by((): VoteRow[] => {
     const { messages: m } = trace
     const kind = seat.isProved ? FINAL_VOTE : VOTE

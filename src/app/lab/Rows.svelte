@@ -6,7 +6,10 @@
   import { figuresOf } from './figures'
   import type { Trace } from './trace'
 
-  /** Runs of one luck below each other, under one line of time: the clock's, for all have the same. */
+  /**
+   * Shows several runs with the same seed, one per row. The rows share a linear time axis, because
+   * a compressed axis would differ from run to run.
+   */
   let {
     runs,
     at,
@@ -34,7 +37,7 @@
       const { finalAt, maker } = outcomeOf(trace, story)
       return { height: story.height, struckAt: dueAt(trace, story), finalAt, maker }
     })
-  /** Longer than this after its clock, a block has waited for somebody, ms. */
+  /** A block that is still not final this long after it was due is shown as waiting. */
   const WAITED_MS = 600
 </script>
 

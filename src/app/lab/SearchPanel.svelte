@@ -4,7 +4,11 @@
   import type { Hunt } from './hunt.svelte'
   import type { Lab } from './labState.svelte'
 
-  /** Tries one run after another behind the picture, until a promise breaks or the room stands still. `isOpen`: it can be begun here; else it is seen only while there is something to say. */
+  /**
+   * Controls the background search for a run that forks or stalls. If `isOpen` is true, the user
+   * can start a search here. Otherwise the panel appears only while a search is running or has a
+   * result.
+   */
   let { lab, hunt, isOpen }: { lab: Lab; hunt: Hunt; isOpen: boolean } = $props()
 
   const { search: text } = labText

@@ -9,7 +9,13 @@
   import { readPalette, watchPalette, type Palette } from './palette'
   import type { Said } from './say'
 
-  /** The picture of one moment. A message is chosen where it is seen; a line drawn through the ring tears the room; anywhere else a hand winds time. `isBlind`: what follows is not shown. `heardBy`: all is as this node has heard it; null: the run itself tells. */
+  /**
+   * The interactive diagram of a run at one point in time. A tap selects a message, a line drawn
+   * through the ring partitions the network, and a drag anywhere else moves through time.
+   *
+   * `hidesFuture` hides all later events. If `observer` is set, the diagram shows only what that
+   * node knows; null shows the whole network.
+   */
   let {
     lab,
     said,
@@ -20,9 +26,9 @@
   }: { lab: Reel; said: Said; oncut?: (left: number[]) => void; isBlind?: boolean; heardBy?: number | null; after?: string } = $props()
   const { session } = useApp()
 
-  /** A finger finds a message from so far, pixels. */
+  /** A tap selects the nearest message within this distance. */
   const REACH = 24
-  /** A shorter stroke is a touch. */
+  /** A pointer that moves less than this counts as a tap. */
   const STROKE = 10
 
   const trace = $derived(lab.trace!)
@@ -60,7 +66,7 @@
     return [(looked.x - x) / far, (looked.y - y) / far]
   }
 
-  // ------------------------------------------------------------------------------------------------------------ hands
+  // --------------------------------------------------------------------------------- pointer input
 
   let stroke = $state.raw<{ from: Point; to: Point; isCut: boolean; at: number } | null>(null)
   const pointAt = (event: PointerEvent): Point => {
@@ -174,7 +180,7 @@
 </div>
 
 <style>
-  /* `--below`: what stands under the picture beside the lab's own. */
+  /* `--below` is the height of any extra content that the parent places under the diagram. */
   .stage {
     position: relative;
     height: clamp(20rem, 100dvh - 27rem - var(--below, 0rem), 38rem);

@@ -2,7 +2,10 @@
   import type { Act } from '../../bridge/lab'
   import type { Trace } from './trace'
 
-  /** A whole run at once, by the clock: a bar for each block, as high as it took to become final. Where somebody was away, the ground is tinted. */
+  /**
+   * A slider over a whole run on a linear time axis. Each block has a bar that grows with its time
+   * to finality, and periods in which a node was down are shaded.
+   */
   let {
     trace,
     told,
@@ -14,7 +17,7 @@
     ongo
   }: {
     trace: Trace
-    /** Counts what has been added to the trace. */
+    /** Changes whenever the trace grows, because the trace itself is not reactive. */
     told: number
     acts?: readonly Act[]
     at: number
@@ -24,13 +27,13 @@
     ongo: (time: number) => void
   } = $props()
 
-  /** Of the whole strip, pixels: it is a way through time, not a chart to read. */
+  /** The track is kept low because it is a navigation aid rather than a chart. */
   const HEIGHT = 30
-  /** A block that took so many of the room's paces fills the height. */
+  /** A block that took this many block intervals to finalise gets a full-height bar. */
   const FULL_PACES = 2
-  /** Of a quick block, pixels: still to be seen. */
+  /** The minimum bar height, which keeps fast blocks visible. */
   const LEAST_BAR = 4
-  /** A step of the slider by keys, ms. */
+  /** How far one arrow key press moves the slider. */
   const STEP_MS = 1000
 
   const until = $derived((void told, Math.max(1, trace.until)))
@@ -43,7 +46,7 @@
       const finalAt = finals.length === 0 ? null : Math.min(...finals.map(each => each.at))
       const took = (finalAt ?? until) - struckAt
       const isForked = finals.some(({ block }) => block !== finals[0]!.block)
-      // The quick ones are to be told apart, too.
+      // The square root keeps the differences between fast blocks visible.
       const size = Math.max(LEAST_BAR, HEIGHT * Math.min(1, Math.sqrt(took / (FULL_PACES * intervalMs))))
       return { height, struckAt, size, kind: isForked ? 'forked' : finalAt === null ? 'open' : took > intervalMs ? 'slow' : '' }
     })

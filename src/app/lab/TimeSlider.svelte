@@ -7,26 +7,35 @@
   import { isSampled } from './painter'
   import { readPalette, watchPalette, type Palette } from './palette'
 
-  /** The same picture, small: every block where it was made, every message as a hair. A real slider lies over it, for fingers and keys. */
+  /**
+   * A miniature space-time diagram of the blocks and messages around the current time. A native
+   * range input covers it and handles touch and keyboard input.
+   */
   let { lab, says, isBlind = false }: { lab: Reel; says: string; isBlind?: boolean } = $props()
 
   const { session } = useApp()
 
-  /** Blocks in sight: six, or as many as have room for their number. */
+  /** The window shows as many blocks as have space for their labels, within these limits. */
   const MOST_SHOWN = 6
   const LEAST_SHOWN = 3
   const BLOCK_PX = 90
-  /** Of the window, so much lies before the moment at least, and so much after it. */
+  /** The minimum fractions of the window that stay visible before and after the current time. */
   const BEFORE = 0.12
   const AFTER = 0.3
   const TOP = 6
-  /** Hairs beyond this number would be one grey band. */
+  /**
+   * Above this count, only a sample of the messages is drawn, because the lines would merge into a
+   * grey band.
+   */
   const MOST_HAIRS = 2500
 
   const trace = $derived(lab.trace!)
   let width = $state(0)
   let palette = $state.raw<Palette | null>(null)
-  /** Where the window begins, as a place of the trace's scale. It follows the moment only when that comes near its edge. */
+  /**
+   * The start of the window as a position on the trace's time scale. The window scrolls only when
+   * the current time nears one of its edges.
+   */
   let begin = $state(0)
   const scale = $derived((void lab.told, trace.scale))
   const length = $derived.by(() => {
@@ -37,7 +46,10 @@
   })
   const place = $derived(scale.place(lab.at))
   const x = (time: number, from = begin) => ((scale.place(time) - from) / length) * width
-  /** Where the canvas begins. It is two windows long, and is moved instead of painted anew while the window lies on it. */
+  /**
+   * The position at which the canvas starts. The canvas is two windows wide, so it can be shifted
+   * without repainting while the window stays inside it.
+   */
   const origin = $derived(Math.floor(begin / length) * length || 0)
 
   $effect(() => {
@@ -206,7 +218,7 @@
     border-radius: 50%;
     background: var(--accent);
   }
-  /* What follows. */
+  /* Covers the events after the current time. */
   .veil {
     position: absolute;
     inset: 0;

@@ -3,7 +3,7 @@
   import { differenceOf } from './compare'
   import type { Lab } from './labState.svelte'
 
-  /** What the last act has changed, in numbers of both runs. */
+  /** Summarises the effect of the user's last change by comparing the runs before and after it. */
   let { lab, onboth }: { lab: Lab; onboth: () => void } = $props()
 
   const { whatIf: text } = labText

@@ -1,24 +1,32 @@
-/** Two runs of one luck: where they part, and what came of it. */
+/**
+ * Compares two runs with the same seed to find where they diverge and how their outcomes differ.
+ */
 import type { HeightStory, Trace } from './trace'
 
 export interface Difference {
-  /** When somebody first knew something else, ms since the start. */
+  /** The time of the first message that differs between the runs, in ms since the start. */
   firstAt: number
-  /** The first height that became final at another time, by another block, or not at all in one of them; null: all are the same. */
+  /**
+   * The first height whose finalisation time or proposer differs, or that is final in only one run.
+   * Null if all heights match.
+   */
   height: number | null
   before: Outcome
   now: Outcome
 }
 
 export interface Outcome {
-  /** When somebody first knew it to be final; null: it is not, as far as the run is known. */
+  /** When the first node finalised the block, or null if no node has done so within the trace. */
   finalAt: number | null
-  /** Node that made the block. */
+  /** The node that proposed the final block. */
   maker: number | null
   messages: number
 }
 
-/** When a block of this height was due: where its first maker stays silent, the clock has struck long before there is one. */
+/**
+ * Returns the time at which a block was due at this height. This is earlier than the first proposal
+ * if the first-ranked proposer stayed silent.
+ */
 export function dueAt({ heights, room }: Trace, { height, struckAt }: HeightStory): number {
   const before = heights.get(height - 1)
   return before === undefined ? struckAt : Math.min(struckAt, before.struckAt + room.intervalMs)
@@ -35,7 +43,7 @@ export function outcomeOf(trace: Trace, story: HeightStory | undefined): Outcome
   return { finalAt: reached?.at ?? null, maker: reached === undefined ? null : trace.blocks[reached.block]!.maker, messages }
 }
 
-/** @returns null where neither run knows a difference */
+/** Returns null if the runs are identical over the period that both traces cover. */
 export function differenceOf(before: Trace, now: Trace): Difference | null {
   const firstAt = partAt(before, now)
   if (firstAt === null) return null

@@ -5,8 +5,8 @@ import { afterKey, torn } from './deeds'
 const room = (acts: readonly Act[] = []): LabScript => ({ family: 'midnight', mode: null, seed: 1, nodes: 4, acts })
 const split = (left: number[], at: number, until: number | null = null): Act => ({ do: 'split', left, at, until })
 
-describe('a tear by keys', () => {
-  it('takes one node off the others, then more, and back', () => {
+describe('partitioning with the keyboard', () => {
+  it('moves nodes to the isolated side one at a time, and back again', () => {
     const first = torn(room(), 2, 1000)
     expect(first).toEqual([split([2], 1000)])
     const second = torn(room(first), 0, 1000)
@@ -14,15 +14,15 @@ describe('a tear by keys', () => {
     expect(torn(room(torn(room(second), 0, 1000)), 2, 1000)).toEqual([])
   })
 
-  it('leaves what has been as it was, and ends when it was meant to', () => {
+  it('preserves the earlier part of a partition and its planned end time', () => {
     expect(torn(room([split([0, 1], 1000, 9000)]), 1, 3000)).toEqual([split([0, 1], 1000, 3000), split([0], 3000, 9000)])
   })
 
-  it('is over once all are on one side', () => {
+  it('ends the partition when all nodes are on the same side', () => {
     expect(torn(room([split([0, 1, 2], 1000)]), 3, 2000)).toEqual([split([0, 1, 2], 1000, 2000)])
   })
 
-  it('is a key of its own on a chosen node', () => {
+  it('isolates the selected node when T is pressed', () => {
     expect(afterKey(room(), { node: 1 }, 500, 't')).toEqual([split([1], 500)])
   })
 })

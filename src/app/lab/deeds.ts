@@ -1,10 +1,16 @@
-/** What can be done to a message or a node, each with its key. */
+/**
+ * The faults that the user can apply to a message or a node, indexed by keyboard shortcut. A script
+ * stores its faults in `acts`.
+ */
 import type { Act, LabScript, MessageName } from '../../bridge/lab'
 import { outBy, splitAt } from './moment'
 
-/** A message that is late, and all of a slow node's, take so much longer, ms: more than twice the longest way, so that votes overtake it. */
+/**
+ * The extra latency of a delayed message or a slow node. It is more than twice the longest normal
+ * latency, so later votes overtake the delayed message.
+ */
 export const LATE_MS = 300
-/** So long a node that forgets is gone, ms: shorter than the time between two blocks. */
+/** How long a node that loses its data stays down. This is shorter than one block interval. */
 const FORGET_MS = 1000
 
 export function onMessage(message: MessageName): Record<'d' | 'l' | '2' | 'c', Act> {
@@ -22,16 +28,22 @@ export function onNode(node: number, at: number): Record<'o' | 's' | 'f' | 'x' |
   }
 }
 
-/** The script's acts without this one from now on: where it has just begun, as if it had never been. */
+/**
+ * Returns the faults with `act` ended at time `at`. The fault is removed if it has not lasted any
+ * time yet or cannot have an end time.
+ */
 export function ended(acts: readonly Act[], act: Act, at: number): Act[] {
   return acts.flatMap(each => (each !== act ? [each] : 'until' in each && each.at < at ? [{ ...each, until: at }] : []))
 }
 
-/** What slows a node down now, or null. */
+/** Returns the fault that slows the node down at time `at`, or null. */
 export const slowedBy = ({ acts }: LabScript, node: number, at: number): Act | null =>
   acts.find(act => act.do === 'slow' && act.node === node && act.at <= at && (act.until === null || act.until > at)) ?? null
 
-/** The script's acts once a node has been torn off the others; where the room is torn already, it goes to the other side. */
+/**
+ * Returns the faults with the node isolated from time `at`. If the network is already partitioned,
+ * the node moves to the other side instead.
+ */
 export function torn(script: LabScript, node: number, at: number): readonly Act[] {
   const tear = splitAt(script, at)
   const rest = tear === null ? script.acts : ended(script.acts, tear, at)
@@ -40,7 +52,10 @@ export function torn(script: LabScript, node: number, at: number): readonly Act[
   return left.length % script.nodes === 0 ? rest : [...rest, { do: 'split', left, at, until: tear?.until ?? null }]
 }
 
-/** The script's acts after this key on whatever is chosen; null: it means nothing there. */
+/**
+ * Returns the faults after the shortcut `key` is applied to the selected node or message, or null
+ * if the key has no effect on it.
+ */
 export function afterKey(script: LabScript, chosen: { node: number } | { message: MessageName }, at: number, key: string): readonly Act[] | null {
   const { acts } = script
   const add = (deeds: Record<string, Act>): readonly Act[] | null => (Object.hasOwn(deeds, key) ? [...acts, deeds[key]!] : null)
@@ -52,7 +67,7 @@ export function afterKey(script: LabScript, chosen: { node: number } | { message
   return slow === null ? add(onNode(chosen.node, at)) : ended(acts, slow, at)
 }
 
-/** What still makes sense in a room of so many nodes. */
+/** Keeps only the faults that are still valid in a network with this many nodes. */
 export function actsAmong(acts: readonly Act[], nodes: number): Act[] {
   return acts.filter(act => {
     if ('message' in act) return act.message.from < nodes && act.message.to < nodes

@@ -1,11 +1,17 @@
-/** What somebody has got through in this browser, by name, each with a number: moves of a level, or 1. */
+/**
+ * Persists the levels or lessons that the user has completed in this browser. Each name has a
+ * score, which is the number of moves for a level and 1 for a lesson.
+ */
 import { browserStorage, recallFields, rememberFields } from '../state/remembered'
 
 export class Done {
   #done = $state.raw<ReadonlyMap<string, number>>(new Map())
   readonly #storage = browserStorage()
 
-  /** @param key where it is kept. @param names all that there are: anything else in there is somebody else's */
+  /**
+   * @param key the storage key
+   * @param names all valid names; any other stored entry is ignored
+   */
   constructor(
     readonly key: string,
     names: readonly string[]
@@ -22,7 +28,7 @@ export class Done {
     return this.#done.has(name)
   }
 
-  /** Of several times the smallest number stays. */
+  /** Records a completion, keeping the lowest score for each name. */
   add(name: string, number = 1): void {
     if (number >= (this.#done.get(name) ?? Infinity)) return
     this.#done = new Map(this.#done).set(name, number)

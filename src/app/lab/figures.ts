@@ -1,4 +1,4 @@
-/** How a run has gone, in a few numbers. */
+/** Summary statistics of a run. */
 import { dueAt, outcomeOf } from './compare'
 import type { Trace } from './trace'
 
@@ -6,13 +6,13 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, number)
 
 export interface Figures {
   blocks: number
-  /** From when a block was due to the first node that knew it to be final, ms, on average. */
+  /** The mean time from when a block was due until the first node finalised it. */
   wait: number
-  /** About each block, on average. */
+  /** The mean number of messages per final block. */
   messages: number
 }
 
-/** @returns null while no block is final */
+/** Returns null if no block is final yet. */
 export function figuresOf(trace: Trace): Figures | null {
   const final = trace.stories.map(story => ({ ...outcomeOf(trace, story), dueAt: dueAt(trace, story) })).filter(({ finalAt }) => finalAt !== null)
   if (final.length === 0) return null

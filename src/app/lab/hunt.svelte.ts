@@ -1,4 +1,7 @@
-/** Looks for a fault behind the picture, in a worker of its own: whoever winds time meanwhile notices nothing, and sees what was found when they wish. */
+/**
+ * Runs a fault search in a separate worker, so playback stays responsive. The result is kept until
+ * the user chooses to open it.
+ */
 import type { SimApi } from '../../bridge/api'
 import type { Connection } from '../../bridge/client'
 import { messageOf } from '../../bridge/failure'
@@ -7,7 +10,7 @@ import { byChance, Search } from './search'
 import type { Draw, Found } from './search'
 
 export class Hunt {
-  /** Runs that have been tried since it began. */
+  /** The number of runs tried since the search started. */
   tried = $state(0)
   isOn = $state(false)
   found = $state.raw<Found | null>(null)
@@ -21,14 +24,15 @@ export class Hunt {
 
   async begin(script: LabScript, cheats: number): Promise<void> {
     const connection = this.openSim()
-    // Slow rooms fail in the same ways: nobody need wait for them.
+    // Search at the default block interval, because a longer one shows the same failures and only
+    // takes more time.
     const { pace: _, ...quick } = script
     const search = new Search(connection.api, quick, cheats, this.draw)
     this.#search = search
     this.tried = 0
     this.isOn = true
     this.found = this.failure = null
-    // A worker that has ended never answers.
+    // A crashed worker never replies, so race the search against the worker's failure.
     const failed = new Promise<never>((_, refuse) => connection.onFailure(message => refuse(new Error(message))))
     try {
       this.found = await Promise.race([search.run(tried => (this.tried = tried)), failed])

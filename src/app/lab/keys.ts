@@ -1,20 +1,26 @@
-/** What each key does in the lab. Everything has a button as well. */
+/** The lab's keyboard shortcuts. Every shortcut also has a button. */
 import { afterKey } from './deeds'
 import type { Lab } from './labState.svelte'
 import type { Reel, StepBy } from './reel.svelte'
 
-/** An editor keeps its text in a shadow. */
+/** Uses the composed path because the code editor keeps its text in a shadow DOM. */
 const within = (event: KeyboardEvent, selector: string): boolean => (event.composedPath()[0] as HTMLElement).closest(selector) !== null
 
 export const isTyping = (event: KeyboardEvent): boolean => within(event, 'input:not([type=range]), select, textarea, dialog, [contenteditable="true"]')
 
-/** Whether a key is for the picture, and for nothing that somebody types or presses. */
+/**
+ * Whether the diagram should handle a key, rather than a text field, a focused button or the
+ * browser.
+ */
 export function isForPicture(event: KeyboardEvent, hasShortcuts: boolean): boolean {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return false
   return (hasShortcuts || event.key.length > 1) && (event.key !== ' ' || !within(event, 'button, a, summary'))
 }
 
-/** What winds time and chooses. @returns whether the key meant something */
+/**
+ * Handles the keys for playback and selection.
+ * @returns whether the key was handled
+ */
 function onTimeKey(lab: Reel, key: string, stepBy: StepBy): boolean {
   const { trace, chosen } = lab
   if (trace === null) return false
@@ -41,12 +47,15 @@ function onTimeKey(lab: Reel, key: string, stepBy: StepBy): boolean {
   return true
 }
 
-/** For a page on which time is all that keys change. */
+/** The keydown handler for read-only views, which have no fault shortcuts. */
 export function windByKey(event: KeyboardEvent, hasShortcuts: boolean, lab: Reel, stepBy: StepBy): void {
   if (isForPicture(event, hasShortcuts) && onTimeKey(lab, event.key, stepBy)) event.preventDefault()
 }
 
-/** What winds time and chooses, and what can be done to whatever is chosen. */
+/**
+ * Handles the keys for playback and selection, and those that apply a fault to the selection.
+ * @returns whether the key was handled
+ */
 export function onLabKey(lab: Lab, key: string, stepBy: StepBy): boolean {
   if (onTimeKey(lab, key, stepBy)) return true
   if (lab.trace === null || lab.chosen === null) return false

@@ -30,15 +30,15 @@ async function traceOf(acts: Act[] = [], pieces = [12_000]): Promise<{ trace: Tr
 const strike = ({ heights }: Trace, height: number) => heights.get(height)!.struckAt
 const out = (node: number, at: number, until: number | null = null): Act => ({ do: 'off', node, at, until })
 
-describe('the trace of a run', () => {
-  it('reads the same whether it came in one piece or in many', async () => {
+describe('Trace', () => {
+  it('is the same whether the run arrives in one piece or in several', async () => {
     const [whole, many] = [(await traceOf()).trace, (await traceOf([], [1000, 4100, 4120, 9000, 12_000])).trace]
     expect([many.length, many.words, many.blocks]).toEqual([whole.length, whole.words, whole.blocks])
     expect(many.stories).toEqual(whole.stories)
     for (const time of [0, 4110, 6100, 11_999]) expect([many.sentBy(time), many.scale.place(time)]).toEqual([whole.sentBy(time), whole.scale.place(time)])
   })
 
-  it('steps from one event to the next, and back to where it was', async () => {
+  it('steps forwards and backwards through the same sequence of events', async () => {
     const { trace } = await traceOf()
     const forth = [strike(trace, 2)]
     for (let i = 0; i < 60; i++) forth.push(trace.step(forth.at(-1)!, true))
@@ -50,8 +50,8 @@ describe('the trace of a run', () => {
   })
 })
 
-describe('time in the pictures', () => {
-  it('folds what is quiet, and comes back from every place', () => {
+describe('TimeScale', () => {
+  it('compresses idle periods and maps every position back to its time', () => {
     const scale = new TimeScale(2000)
     scale.busy(2000, 2100)
     scale.busy(2050, 2300)
@@ -63,8 +63,8 @@ describe('time in the pictures', () => {
   })
 })
 
-describe('a moment', () => {
-  it('knows what each node has counted: more and more votes, then the block is final for all', async () => {
+describe('the state of a run at one moment', () => {
+  it('shows each node’s vote count rising until the block is final on all nodes', async () => {
     const { trace, script } = await traceOf()
     const at = strike(trace, 3)
     const votes: number[] = []
@@ -80,14 +80,14 @@ describe('a moment', () => {
     expect(after.flying).toEqual([])
   })
 
-  it('finds a message by its name, in a run that knows it', async () => {
+  it('finds a message by its name, and returns null if the run has no such message', async () => {
     const { trace } = await traceOf()
     const [first] = flyingAt(trace, strike(trace, 3) + 60)
     expect(indexOf(trace, nameOf(trace, first!))).toBe(first)
     expect(indexOf(trace, { kind: 'vote', height: 99, from: 0, to: 1, nth: 0 })).toBeNull()
   })
 
-  it('says what keeps a room from deciding', async () => {
+  it('is narrated with the current phase or the reason why there is no quorum', async () => {
     const torn = await traceOf([{ do: 'split', left: [0, 1], at: 5000, until: null }])
     const say = ({ trace, script }: Awaited<ReturnType<typeof traceOf>>, time: number) => sayMoment(trace, script, momentAt(trace, script, time)).head
     expect(say(torn, 6100)).toBe('The room is torn, and neither half can decide.')
@@ -101,10 +101,11 @@ describe('a moment', () => {
   })
 })
 
-describe('two futures', () => {
-  it('part where somebody first knows something else, and say what came of it', async () => {
+describe('differenceOf', () => {
+  it('reports when two runs diverge and the first height whose outcome differs', async () => {
     const { trace: before } = await traceOf([out(3, 5000)])
-    // With one out, all others have to vote: whoever knew first misses one, and has to ask for it.
+    // With one node down, every remaining vote is needed. The node that reached a quorum first now
+    // loses one vote and has to request it.
     const [[first]] = [...before.heights.get(3)!.proved].sort(([, a], [, b]) => a.at - b.at) as [[number, unknown]]
     const voters = Array.from({ length: before.length }, (_, i) => i).filter(i => {
       const { kind, height, to } = nameOf(before, i)
@@ -121,8 +122,8 @@ describe('two futures', () => {
   })
 })
 
-describe('the picture', () => {
-  it('gives every node a place of its own across the lanes, on every screen', () => {
+describe('the diagram layout', () => {
+  it('gives every node its own lane inside the diagram on wide and narrow screens', () => {
     for (const [width, height] of [
       [1248, 368],
       [360, 460]
@@ -141,11 +142,11 @@ describe('the picture', () => {
   })
 })
 
-it('draws of many messages a fair share, and keeps those that it has while the share grows', () => {
+it('samples messages evenly, and keeps the sampled ones when the sample grows', () => {
   const all = Array.from({ length: 49 * 500 }, (_, index) => index)
   const [few, more] = [0.05, 0.1].map(share => all.filter(index => isSampled(index, share)))
   expect(Math.abs(few.length / all.length - 0.05)).toBeLessThan(0.005)
   expect(more).toEqual(expect.arrayContaining(few))
-  // A sender's messages lie in a row: every receiver comes up.
+  // A sender's messages have consecutive indices, so check that the sample covers every receiver.
   expect(new Set(few.map(index => index % 49)).size).toBe(49)
 })

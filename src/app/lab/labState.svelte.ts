@@ -1,4 +1,7 @@
-/** The lab of a page: a script, the run that comes of it, the moment that is looked at, and what was done before. */
+/**
+ * The state of the lab's workspace: the script, the simulated run, the playback position and the
+ * undo history.
+ */
 import type { SimApi } from '../../bridge/api'
 import type { Connection } from '../../bridge/client'
 import { messageOf } from '../../bridge/failure'
@@ -8,26 +11,34 @@ import { played } from '../../bridge/labLink'
 import { Reel } from './reel.svelte'
 import { Trace } from './trace'
 
-/** How far beyond the moment that is looked at the run is known, virtual ms: before it is shown, and a moment later. */
+/**
+ * How far past the current time a run is simulated, in virtual ms: first before it is shown, and
+ * then during playback.
+ */
 const NEAR_MS = 5000
 const AHEAD_MS = 15_000
-/** As many blocks at every pace. */
+/** Scales a duration so that it covers the same number of blocks at any block interval. */
 const asBlocks = (ms: number, { pace = PACE_MS }: LabScript): number => (ms * pace) / PACE_MS
 
 export class Lab extends Reel {
-  /** What the trace is of: the script may be an act ahead. */
+  /**
+   * The script that produced `trace`. `script` is ahead of it while a change is being simulated.
+   */
   played = $state.raw<LabScript | null>(null)
   failure = $state<string | null>(null)
-  /** The run as it was before the last act. */
+  /** The run as it was before the last change. */
   before = $state.raw<{ script: LabScript; trace: Trace } | null>(null)
   #undone = $state.raw<readonly (readonly Act[])[]>([])
   #done = $state.raw<readonly (readonly Act[])[]>([])
-  /** Of several runs that were begun one after another, only the last one is shown. */
+  /** Increases whenever a run starts, so that results from a superseded run are ignored. */
   #run = 0
   #id = 0
   #isGrowing = false
 
-  /** @param cast null: the lab's own. @param nearMs so much of what comes next is known before a run is shown */
+  /**
+   * @param cast the names and avatars of the nodes, or null for the lab's defaults
+   * @param preloadMs how far past the current time a run is simulated before it is shown
+   */
   constructor(
     readonly connection: Connection<SimApi>,
     readonly cast: Cast | null = null,
@@ -45,7 +56,7 @@ export class Lab extends Reel {
     return this.#undone.length > 0
   }
 
-  /** Begins a run of its own: nothing of the one before is kept. */
+  /** Starts a new run and clears the undo history, the comparison and the selection. */
   async open(script: LabScript, at: number): Promise<void> {
     this.#done = []
     this.#undone = []
@@ -54,7 +65,11 @@ export class Lab extends Reel {
     await this.#begin(script, at)
   }
 
-  /** The run as it is stays on the screen until the new one has come as far. @param at null: whatever is looked at by then. @returns null where another run was begun meanwhile */
+  /**
+   * Simulates a script. The current run stays on screen until the new one has caught up with it.
+   * @param at the time to show, or null to keep the playback position
+   * @returns whether the run is now shown, or null if another run was started in the meantime
+   */
   async #begin(script: LabScript, at: number | null): Promise<boolean | null> {
     const run = ++this.#run
     try {
@@ -67,7 +82,7 @@ export class Lab extends Reel {
         return false
       }
       const { id, ...room } = opened.value
-      // Somebody who has joined them since has the name that the lab gives.
+      // Nodes that have no name in the cast get the lab's default name.
       const names = room.names.map((name, node) => this.cast?.names[node] || name)
       const trace = new Trace({ ...room, names }, wordsUntil(script))
       const until = Math.max(this.trace?.until ?? 0, (at ?? this.at) + asBlocks(this.nearMs, script), trace.wordsAt)
@@ -87,7 +102,10 @@ export class Lab extends Reel {
     }
   }
 
-  /** @returns whether there is more to come */
+  /**
+   * Adds the next piece of the run to the trace.
+   * @returns false if the run failed or was superseded
+   */
   async #play(trace: Trace, id: number, run: number, until: number): Promise<boolean> {
     const next = Math.min(until, trace.until + PIECE_MS)
     const piece = await this.connection.api.playLab(id, trace.until < trace.wordsAt ? Math.min(next, trace.wordsAt) : next)
@@ -100,9 +118,9 @@ export class Lab extends Reel {
     return true
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ time
+  // -------------------------------------------------------------------------------------- playback
 
-  /** Looks at another moment; the run grows as far as it has to. */
+  /** Moves to another time and simulates further if the end of the trace is near. */
   override goTo(time: number): void {
     super.goTo(time)
     const { trace } = this
@@ -121,16 +139,22 @@ export class Lab extends Reel {
     }
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ acts
+  // ---------------------------------------------------------------------------------------- faults
 
-  /** Does something in this run's past, present or future: it is lived again with it. The script has it at once, the picture when the new run has come as far. */
+  /**
+   * Replaces the faults and simulates the run again from the start. `script` changes immediately,
+   * and the diagram follows when the new run has caught up.
+   */
   async act(acts: readonly Act[]): Promise<void> {
     this.#done = [...this.#done, this.script.acts]
     this.#undone = []
     if (!(await this.#change(acts, true))) this.#done = this.#done.slice(0, -1)
   }
 
-  /** @param isCompared whether what it was before stays beside it. @returns false when there is no such run */
+  /**
+   * @param keepsPrevious whether to keep the old run for comparison
+   * @returns false if no run is open or the new run could not be simulated
+   */
   async #change(acts: readonly Act[], isCompared: boolean): Promise<boolean> {
     const { trace, played } = this
     if (trace === null || played === null) return false

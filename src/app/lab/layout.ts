@@ -1,4 +1,8 @@
-/** Where everything stands. The ring is a slice of the lanes, turned to face the reader: each node has one place across them, in the ring and on its lane. */
+/**
+ * The geometry of the run diagram. Each node has a lane along the time axis. The current time is
+ * drawn as a slice across the lanes, in which the nodes form a ring and each node lines up with its
+ * lane.
+ */
 
 export interface Point {
   x: number
@@ -8,28 +12,31 @@ export interface Point {
 export interface Layout {
   width: number
   height: number
-  /** On a phone time runs down. */
+  /** True on narrow screens, where time runs downwards instead of to the right. */
   isTall: boolean
-  /** Where the slice begins and ends, along the time. */
+  /** The start and end of the slice along the time axis, in pixels. */
   from: number
   to: number
   centre: Point
   radius: number
-  /** Size of a node's mark. */
+  /** The size of a node's avatar, in pixels. */
   node: number
   nodes: readonly Point[]
-  /** Pixels for a millisecond under way. */
+  /** Pixels per millisecond while messages are in flight. */
   pace: number
 }
 
-/** From so many on, marks are small and go without their names. */
+/** With at least this many nodes, avatars are drawn small and without names. */
 export const MANY = 13
-/** Room round the ring for names and votes. */
+/** The space around the ring for names and votes, followed by the limits of the avatar size. */
 const RIM = 54
 const RIM_MANY = 30
 const SIZE = 48
 const LEAST_SIZE = 15
-/** Milliseconds under way that a lane shows beside the ring: one block, from the clock to the last vote. */
+/**
+ * The busy time that fits on each side of the ring. It covers one block, from its proposal to the
+ * last vote.
+ */
 const SHOWN_MS = 460
 
 export function layoutOf(width: number, height: number, count: number): Layout {
@@ -40,7 +47,8 @@ export function layoutOf(width: number, height: number, count: number): Layout {
   const radius = Math.max(40, Math.min(across / 2 - rim, along * 0.34 - rim))
   const half = radius + rim
   const centre = { x: width / 2, y: height / 2 }
-  // No two stand at the same place across the lanes: an even number is turned by a quarter of a step.
+  // With an even number of nodes, rotate the ring by a quarter step so that no two nodes share a
+  // lane.
   const step = (2 * Math.PI) / count
   const turn = Math.PI + (count % 2 === 0 ? step / 4 : 0)
   const nodes = Array.from({ length: count }, (_, i) => {
@@ -63,8 +71,8 @@ export function layoutOf(width: number, height: number, count: number): Layout {
   }
 }
 
-/** Place across the lanes. */
+/** Returns the coordinate of a node's lane, perpendicular to the time axis. */
 export const laneOf = ({ isTall, nodes }: Layout, node: number): number => (isTall ? nodes[node]!.x : nodes[node]!.y)
 
-/** Along the time and across the lanes, as a point of the picture. */
+/** Converts coordinates along and across the time axis to a point on the canvas. */
 export const pointOf = ({ isTall }: Layout, along: number, across: number): Point => (isTall ? { x: across, y: along } : { x: along, y: across })

@@ -1,4 +1,7 @@
-/** What every node knows at one moment, read out of the run's trace alone: winding back costs nothing. */
+/**
+ * Computes what every node knows at a given time. It reads only the trace, so rewinding needs no
+ * new simulation.
+ */
 import { FATES, LAB_KINDS } from '../../bridge/lab'
 import type { Act, LabScript, MessageName } from '../../bridge/lab'
 import type { HeightStory, Trace } from './trace'
@@ -10,41 +13,49 @@ export const FINAL_VOTE = LAB_KINDS.indexOf('final')
 
 export interface Seat {
   isOut: boolean
-  /** Whose votes for the leading block have reached it, its own among them. */
+  /** The nodes whose votes for the leading block this node has received, including its own. */
   votes: readonly number[]
-  /** The same for final votes. */
+  /**
+   * The nodes whose commit votes for the leading block this node has received, including its own.
+   */
   finals: readonly number[]
-  /** It has enough votes. */
+  /** Whether this node has a quorum of votes. */
   isProved: boolean
-  /** The block is final for it. */
+  /** Whether this node has finalised the block. */
   isFinal: boolean
-  /** Which blocks of the height it has. */
+  /** The blocks at this height that this node has. */
   blocks: readonly number[]
 }
 
 export interface Moment {
   at: number
-  /** The height that is being decided, and its story; null before the first block. */
+  /** The timeline of the height being decided, or null before the first block. */
   story: HeightStory | null
-  /** The block with the most votes, or the one that has won; null: none has a vote. */
+  /**
+   * The notarised block or, if there is none yet, the block with the most votes. Null if no block
+   * has a vote.
+   */
   leader: number | null
   seats: readonly Seat[]
-  /** Messages under way, by their index. */
+  /** The indices of the messages in flight. */
   flying: readonly number[]
-  /** Nodes on the first side of a split, or null. */
+  /** The nodes on one side of the current partition, or null if there is no partition. */
   split: readonly number[] | null
 }
 
 const lasts = ({ at, until }: { at: number; until: number | null }, time: number): boolean => at <= time && (until === null || time < until)
 
-/** The act that keeps a node out at this time. */
+/** Returns the fault that keeps the node down at this time, or null. */
 export const outBy = ({ acts }: LabScript, node: number, time: number): Extract<Act, { do: 'off' | 'forget' }> | null =>
   acts.find((act): act is Extract<Act, { do: 'off' | 'forget' }> => (act.do === 'off' || act.do === 'forget') && act.node === node && lasts(act, time)) ?? null
 
 export const splitAt = ({ acts }: LabScript, time: number): Extract<Act, { do: 'split' }> | null =>
   acts.find((act): act is Extract<Act, { do: 'split' }> => act.do === 'split' && lasts(act, time)) ?? null
 
-/** The height that everybody is busy with: the one after the newest that somebody has enough votes for, once it has a block. */
+/**
+ * Returns the height being decided: the lowest one that no node has notarised yet, or the height
+ * before it if it has no proposal so far.
+ */
 function storyAt({ heights }: Trace, time: number): HeightStory | null {
   let shown: HeightStory | null = null
   for (let height = 1; ; height++) {
@@ -55,14 +66,14 @@ function storyAt({ heights }: Trace, time: number): HeightStory | null {
   }
 }
 
-/** Who has voted for what, as far as each node knows. */
+/** Tracks which votes each node has received for each block. */
 class Count {
-  /** By block: a table of voter by knower. */
+  /** A matrix for each block, with a row per observer and a column per voter. */
   readonly #known = new Map<number, Uint8Array>()
 
   constructor(readonly nodes: number) {}
 
-  /** The voter knows it, too. */
+  /** Records that `observer` has a vote. The voter always has its own vote. */
   add(block: number, voter: number, knower: number): void {
     let table = this.#known.get(block)
     if (table === undefined) this.#known.set(block, (table = new Uint8Array(this.nodes * this.nodes)))
@@ -76,7 +87,7 @@ class Count {
     return voters
   }
 
-  /** The block that most know of most votes for. */
+  /** Returns the block with the most received votes, summed over all nodes. */
   leader(): number | null {
     let [best, most] = [null as number | null, 0]
     for (const [block, table] of this.#known) {
@@ -89,17 +100,17 @@ class Count {
 
 const reachedBy = (places: HeightStory['final'], node: number, time: number): boolean => (places.get(node)?.at ?? Infinity) <= time
 
-/** @param story the height that it is about */
+/** @param timeline the height to describe */
 export function momentAt(trace: Trace, script: LabScript, time: number, story = storyAt(trace, time)): Moment {
   const { messages: m, nodes } = trace
   const end = trace.sentBy(time)
   const [votes, finals] = [new Count(nodes), new Count(nodes)]
-  /** By block: who has it. */
+  /** For each block, the nodes that have it. */
   const holders = new Map(story?.blocks.map(block => [block, new Uint8Array(nodes)]))
   for (let i = story?.firstMessage ?? end; i < end; i++) {
     const [kind, block, from] = [m.kind[i]!, m.block[i]!, m.from[i]!]
     if (m.height[i] !== story!.height || kind > FINAL_VOTE) continue
-    // Its sender knows it in any case.
+    // Until a message arrives, only its sender knows it.
     const to = m.arriveAt[i]! <= time && m.fate[i] === ARRIVED ? m.to[i]! : from
     if (kind === BLOCK) {
       const has = holders.get(block)
@@ -134,7 +145,7 @@ export function nameOf({ messages: m }: Trace, index: number): MessageName {
   return { kind: LAB_KINDS[m.kind[index]!]!, height: m.height[index]!, from: m.from[index]!, to: m.to[index]!, nth: m.nth[index]! }
 }
 
-/** @returns null where this run has no such message */
+/** Returns null if the run has no such message. */
 export function indexOf(trace: Trace, { kind, height, from, to, nth }: MessageName): number | null {
   const { messages: m, length } = trace
   const number = LAB_KINDS.indexOf(kind)

@@ -3,7 +3,7 @@ import { AS_WRITTEN } from '../../sim/asWritten/index'
 import { labText } from '../i18n/lab'
 import { pageOf } from './pages'
 
-describe('the addresses of the lab', () => {
+describe('lab routes', () => {
   it.each([
     ['', { show: 'run' }],
     ['levels', { show: 'levels' }],
@@ -22,9 +22,9 @@ describe('the addresses of the lab', () => {
     ['lesson', { show: 'run' }],
     ['levels/3', { show: 'run' }],
     ['level/7/x', { show: 'run' }]
-  ])('“%s”', (path, page) => expect(pageOf(path)).toEqual(page))
+  ])('parses the path “%s”', (path, page) => expect(pageOf(path)).toEqual(page))
 
-  it('name every rule that the simulator has as it was written', () => {
+  it('has a named route for every flawed rule in the simulator', () => {
     expect(Object.keys(labText.written.names).toSorted()).toEqual(AS_WRITTEN.map(({ id }) => id).toSorted())
   })
 })

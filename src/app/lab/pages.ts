@@ -1,4 +1,7 @@
-/** The lab's own addresses, below `#/lab`. The frame of the page has no room for them. */
+/**
+ * Parses the routes below `#/lab`. They are kept out of the main router so that they load only with
+ * the lab.
+ */
 import { labText } from '../i18n/lab'
 import { LESSONS } from './lessons/lessons'
 import { LEVELS } from './levels/levels'
@@ -10,7 +13,10 @@ export type LabPage = { show: 'run' | List } | { show: 'level' | 'lesson'; numbe
 
 const COUNT: Record<string, number> = { level: LEVELS.length, lesson: LESSONS.length }
 
-/** @param path `level/7`, `rule/leader-only`, `rule/leader-only/19` for a run of one's own; what names no page shows a run */
+/**
+ * @param path for example `level/7`, `rule/leader-only`, or `rule/leader-only/19` for a specific
+ *   seed. An unknown path shows the default run.
+ */
 export function pageOf(path: string): LabPage {
   const list = LISTS.find(name => name === path)
   if (list !== undefined) return { show: list }

@@ -1,4 +1,7 @@
-/** Paints one moment of a run on a canvas: lanes from the past, the ring in the middle, what follows as an outline. Nodes stand above it, as buttons. */
+/**
+ * Paints one moment of a run on a canvas, with the past lanes on one side of the ring and an
+ * outline of the future on the other. The nodes are HTML buttons placed over the canvas.
+ */
 import { FATES } from '../../bridge/lab'
 import type { LabScript } from '../../bridge/lab'
 import type { Mark } from '../marks/marks'
@@ -16,21 +19,27 @@ export interface Picture {
   layout: Layout
   palette: Palette
   marks: readonly Mark[]
-  /** Index of the message that is looked at. */
+  /** The index of the selected message. */
   chosen: number | null
-  /** What follows is not shown. */
+  /** Whether events after the current time are hidden. */
   isBlind: boolean
-  /** All is as this node has heard it; null: the run itself tells. */
+  /** The node whose knowledge is shown, or null to show the whole network. */
   heardBy: number | null
 }
 
-/** A lost message gets so far. */
+/** The fraction of its path that a lost message is shown to travel. */
 const LOST_AT = 0.5
-/** Of its way, behind a message under way. */
+/** The length of the tail behind a message in flight, as a fraction of its path. */
 const TAIL = 0.2
-/** With more messages in sight than this, lanes show lines without their ends: they would be one grey band. */
+/**
+ * With more visible messages than this, the lanes omit the beads at the line ends, which would
+ * merge into a grey band.
+ */
 const MOST_BEADS = 700
-/** Beyond so many in the lanes, and under way in the ring, only some are drawn: a sample tells as much, and a frame has time for it. */
+/**
+ * Above these counts, only a sample of the messages is drawn in the lanes and in the ring. A sample
+ * gives the same impression and fits into one frame.
+ */
 const MOST_WAYS = 650
 const MOST_FLYING = 200
 const CHANGED = FATES.indexOf('changed')
@@ -39,10 +48,16 @@ const FULL_TURN = 2 * Math.PI
 
 const between = (a: Point, b: Point, share: number): Point => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share })
 
-/** Whether a message is among this share of all. It stays so from frame to frame, and no sender or receiver is preferred. */
+/**
+ * Whether a message belongs to a sample of the given fraction. The choice is stable between frames
+ * and favours no sender or receiver.
+ */
 export const isSampled = (index: number, share: number): boolean => (Math.imul(index, 0x9e37_79b1) >>> 0) / 2 ** 32 < share
 
-/** How far a message has got, and whether it is stuck there. */
+/**
+ * Returns the fraction of its path that a message has travelled, and whether it is stuck there
+ * because it was lost or corrupted.
+ */
 function wayOf({ messages: m }: Trace, index: number, time: number): { share: number; isStuck: boolean } {
   const [sentAt, arriveAt, fate] = [m.sentAt[index]!, m.arriveAt[index]!, m.fate[index]!]
   const share = Math.max(0, Math.min(1, (time - sentAt) / Math.max(1, arriveAt - sentAt)))
@@ -50,7 +65,7 @@ function wayOf({ messages: m }: Trace, index: number, time: number): { share: nu
   return { share: Math.min(share, end), isStuck: fate !== 0 && share >= end }
 }
 
-/** Where a message under way is seen within the ring. */
+/** Returns the position of an in-flight message inside the ring. */
 export function placeOf({ trace, layout, moment }: Pick<Picture, 'trace' | 'layout' | 'moment'>, index: number): Point {
   const { from, to } = trace.messages
   return between(layout.nodes[from[index]!]!, layout.nodes[to[index]!]!, wayOf(trace, index, moment.at).share)
@@ -88,7 +103,10 @@ function cross(context: CanvasRenderingContext2D, { x, y }: Point, { bad, card }
   }
 }
 
-/** A message is a small piece of its sender: a square is a block, a disc a vote, one with a dot a final vote. */
+/**
+ * Draws a message as a bead in its sender's colour: a square for a block, a disc for a vote and a
+ * disc with a dot for a commit vote.
+ */
 function bead(context: CanvasRenderingContext2D, { x, y }: Point, kind: number, fill: string, { ink, card, isDark }: Palette, size: number): void {
   context.beginPath()
   if (kind === BLOCK) context.roundRect(x - size, y - size, 2 * size, 2 * size, size * 0.45)
@@ -105,9 +123,9 @@ function bead(context: CanvasRenderingContext2D, { x, y }: Point, kind: number, 
   context.fill()
 }
 
-// ------------------------------------------------------------------------------------------------------------------- lanes
+// ------------------------------------------------------------------------------------------- lanes
 
-/** From a time to its place along the lanes, outside the slice. */
+/** Returns a function that maps a time to its coordinate along the lanes, skipping the slice. */
 function alongOf({ trace, layout, moment }: Picture): (time: number) => number {
   const now = trace.scale.place(moment.at)
   return time => {
@@ -140,7 +158,10 @@ function paintLanes(context: CanvasRenderingContext2D, picture: Picture): void {
   context.globalAlpha = 1
 }
 
-/** What has been is filled with the node's colour, what follows is an outline; who is out leaves dots. */
+/**
+ * Draws each node's lane: in the node's colour for the past, in a neutral colour for the future,
+ * and dotted while the node is down.
+ */
 function paintRails(context: CanvasRenderingContext2D, picture: Picture, along: (time: number) => number, first: number, last: number): void {
   const { layout, moment, palette, marks, script } = picture
   const isMany = marks.length >= MANY
@@ -178,7 +199,7 @@ function paintWay(context: CanvasRenderingContext2D, picture: Picture, along: (t
   const isLost = fate[i] !== 0 && fate[i] !== CHANGED
   const ends = isLost ? sentAt[i]! + (arriveAt[i]! - sentAt[i]!) * LOST_AT : arriveAt[i]!
   const across = (time: number): number => a + (b - a) * share(time)
-  // Blocks that lose are a shadow of the one that counts.
+  // Fade the blocks that compete with the leading block.
   const isPale = kind[i] === BLOCK && block[i] !== moment.leader && trace.heights.get(trace.messages.height[i]!) === moment.story
   const colour = i === chosen ? palette.accent : palette.isDark ? marks[from[i]!]!.fill : palette.muted
   context.globalAlpha = i === chosen ? 1 : (isPale ? 0.16 : palette.isDark ? 0.4 : 0.5) * (hasBeads ? 1 : 0.45)
@@ -201,7 +222,7 @@ function paintWay(context: CanvasRenderingContext2D, picture: Picture, along: (t
   else if (kind[i] !== BLOCK) bead(context, place, kind[i]!, marks[from[i]!]!.fill, palette, 4)
 }
 
-/** Enough votes. */
+/** Marks the point at which a node reached a quorum. */
 function paintBar(context: CanvasRenderingContext2D, { layout, palette, marks }: Picture, along: number, node: number, isPast: boolean): void {
   const lane = laneOf(layout, node)
   const half = marks.length >= MANY ? 4 : 10
@@ -209,7 +230,7 @@ function paintBar(context: CanvasRenderingContext2D, { layout, palette, marks }:
   line(context, pointOf(layout, along, lane - half), pointOf(layout, along, lane + half), palette.accent, marks.length >= MANY ? 2.5 : 4.5)
 }
 
-/** Final, with a hook in it. */
+/** Marks the point at which a node finalised a block. */
 function paintTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, card }: Palette, isPast: boolean, isSmall: boolean): void {
   context.globalAlpha = isPast ? 1 : 0.75
   context.beginPath()
@@ -231,9 +252,12 @@ function paintTick(context: CanvasRenderingContext2D, { x, y }: Point, { good, c
   context.stroke()
 }
 
-// -------------------------------------------------------------------------------------------------------------------- ring
+// -------------------------------------------------------------------------------------------- ring
 
-/** The slice itself: a sheet between two lines, and the clock's face on it. */
+/**
+ * Draws the slice for the current time: a band between two lines, with a clock face that shows the
+ * progress of the round.
+ */
 function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, palette }: Picture): void {
   const { isTall, from, to, width, height, centre, radius } = layout
   context.fillStyle = palette.card
@@ -241,7 +265,7 @@ function paintSlice(context: CanvasRenderingContext2D, { trace, layout, moment, 
   else context.fillRect(from, 0, to - from, height)
   for (const along of [from, to]) line(context, pointOf(layout, along, 0), pointOf(layout, along, isTall ? width : height), palette.accent, 2.5)
   context.setLineDash([1, 7])
-  // The threads of many would be a grid of dots that leads no eye.
+  // Omit the guide lines in large networks, where they would form a confusing grid of dots.
   if (trace.nodes < MANY)
     layout.nodes.forEach((_, node) => line(context, pointOf(layout, from, laneOf(layout, node)), pointOf(layout, to, laneOf(layout, node)), palette.line, 1.5))
   context.setLineDash([])
@@ -291,7 +315,10 @@ function paintFlying(context: CanvasRenderingContext2D, picture: Picture, index:
   context.globalAlpha = 1
 }
 
-/** Round each node stand the votes that it has counted, in the voters' colours; green ones are final. */
+/**
+ * Draws the votes that a node has counted as arcs around it. Votes have their voters' colours, and
+ * commit votes are green.
+ */
 function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette, marks, heardBy }: Picture, node: number): void {
   const { x, y } = layout.nodes[node]!
   const seat = moment.seats[node]!
@@ -312,7 +339,7 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
     for (const at of [radius - 1.5, radius + 2.5]) ring(at, palette.good, 1.8)
     return
   }
-  // Nobody knows what the others have counted: only that they have voted.
+  // The observer knows only that the other nodes have voted, not which votes they have counted.
   if (heardBy !== null && heardBy !== node) {
     if (seat.votes.length + seat.finals.length > 0) ring(radius, seat.finals.length > 0 ? palette.good : palette.accent, marks.length >= MANY ? 3 : 4)
     return
@@ -335,7 +362,9 @@ function paintHalo(context: CanvasRenderingContext2D, { layout, moment, palette,
   context.lineCap = 'round'
 }
 
-/** Where neighbours on the ring cannot hear each other, the sheet is torn. */
+/**
+ * Draws a zigzag line between neighbours on the ring that are on different sides of the partition.
+ */
 function paintTear(context: CanvasRenderingContext2D, { layout: { nodes, centre, radius }, palette }: Picture, left: readonly number[]): void {
   const ends = nodes.flatMap((place, node) => {
     const next = (node + 1) % nodes.length
@@ -347,7 +376,7 @@ function paintTear(context: CanvasRenderingContext2D, { layout: { nodes, centre,
   for (const [i, end] of ends.entries()) if (i % 2 === 0) jag(context, end, ends[i + 1] ?? centre, palette)
 }
 
-/** Teeth of the tear, pixels. */
+/** The length of one segment of the zigzag line. */
 const TOOTH = 18
 
 function jag(context: CanvasRenderingContext2D, a: Point, b: Point, { text }: Palette): void {

@@ -1,4 +1,7 @@
-/** A canvas knows no `light-dark()`: the colours of the theme as the browser has worked them out. */
+/**
+ * Resolves the theme's colours through the browser's computed styles, because a canvas does not
+ * support `light-dark()`.
+ */
 
 const TOKENS = ['ground', 'card', 'raised', 'text', 'muted', 'edge', 'line', 'accent', 'good', 'bad', 'warn', 'ink'] as const
 export type Palette = Record<(typeof TOKENS)[number], string> & { isDark: boolean }
@@ -16,7 +19,10 @@ export function readPalette(within: Element): Palette {
   return { ...(Object.fromEntries(colours) as Record<(typeof TOKENS)[number], string>), isDark }
 }
 
-/** Calls back when the theme has changed. @returns stop */
+/**
+ * Calls `changed` whenever the theme changes.
+ * @returns a function that stops watching
+ */
 export function watchPalette(changed: () => void): () => void {
   const query = matchMedia('(prefers-color-scheme: dark)')
   const observer = new MutationObserver(changed)

@@ -1,10 +1,13 @@
-/** What a time slider winds: a trace, the moment of it that is looked at, and what is chosen there. */
+/** The playback state of a run: its trace, the current time and the selected node or message. */
 import type { LabScript, MessageName } from '../../bridge/lab'
 import { indexOf, momentAt, nameOf } from './moment'
 import type { Moment } from './moment'
 import type { Trace } from './trace'
 
-/** Time in the picture for a second of watching, ms: a block takes some four seconds. */
+/**
+ * How far the time scale advances per second of playback. At this speed, one block takes about four
+ * seconds.
+ */
 const PLAY_PACE = 95
 
 export type Chosen = { node: number } | { message: MessageName }
@@ -13,7 +16,10 @@ export type StepBy = 'moment' | 'message' | 'block'
 export class Reel {
   script = $state.raw<LabScript>(null!)
   trace = $state.raw<Trace | null>(null)
-  /** Counts the pieces of the trace, which is no state itself; 0: there is none. */
+  /**
+   * Increases whenever the trace changes, because the trace itself is not reactive. It is 0 until
+   * there is a trace.
+   */
   told = $state(0)
   at = $state(0)
   isPlaying = $state(false)
@@ -25,12 +31,12 @@ export class Reel {
     return momentAt(trace, this.script, time)
   }
 
-  /** Index of the chosen message in this run, or null. */
+  /** The index of the selected message in this run, or null. */
   get chosenMessage(): number | null {
     return this.chosen !== null && 'message' in this.chosen && this.told > 0 ? indexOf(this.trace!, this.chosen.message) : null
   }
 
-  /** The next message under way. */
+  /** Selects the next message in flight. */
   chooseNext(): void {
     const { moment, trace, chosenMessage } = this
     const flying = moment?.flying ?? []
@@ -43,7 +49,7 @@ export class Reel {
     if (this.trace !== null) this.at = Math.max(0, Math.min(Math.round(time), this.trace.until))
   }
 
-  /** @param ms of watching */
+  /** @param ms the real time that has elapsed */
   advance(ms: number): void {
     const { trace } = this
     if (trace === null) return
@@ -67,12 +73,15 @@ export class Reel {
   }
 }
 
-/** Plays while it is told to. Call it within an effect. @returns how it ends */
+/**
+ * Advances the playback on every animation frame if `isPlaying` is set. Call it inside an effect.
+ * @returns the effect's cleanup function
+ */
 export function playing(reel: Reel): (() => void) | undefined {
   if (!reel.isPlaying) return undefined
   let before = performance.now()
   let frame = requestAnimationFrame(function next(now) {
-    // A tab that slept goes on where it was.
+    // Limit the step so that a suspended tab resumes where it stopped.
     reel.advance(Math.min(100, now - before))
     before = now
     frame = requestAnimationFrame(next)

@@ -1,4 +1,4 @@
-/** The sentence that a moment deserves, and who says it aloud. */
+/** Describes a moment of a simulated run with a headline, a note and a speech bubble. */
 import type { LabScript } from '../../bridge/lab'
 import { labText } from '../i18n/lab'
 import { ARRIVED, splitAt, VOTE } from './moment'
@@ -8,19 +8,19 @@ import type { Trace } from './trace'
 export interface Said {
   head: string
   note: string
-  /** A node, and what it calls out. */
+  /** A speech bubble and the node that it belongs to. */
   quip: { node: number; text: string } | null
 }
 
 const { say, quip } = labText
 
-/** When the clock strikes next, or null where the trace does not tell. */
+/** Returns the time of the next height's first proposal, or null if the trace ends before it. */
 function nextStrike(trace: Trace, time: number): number | null {
   const next = trace.stories.find(({ struckAt }) => struckAt > time)
   return next === undefined ? null : next.struckAt
 }
 
-/** The next vote for the leading block that reaches this node. */
+/** Returns the next vote for the leading block that will reach this node. */
 function nextVote({ messages: m }: Trace, { flying, leader, at }: Moment, node: number): { from: number; inMs: number } | null {
   const coming = flying
     .filter(i => m.to[i] === node && m.kind[i] === VOTE && m.block[i] === leader && m.fate[i] === ARRIVED)
@@ -28,7 +28,10 @@ function nextVote({ messages: m }: Trace, { flying, leader, at }: Moment, node: 
   return coming === undefined ? null : { from: m.from[coming]!, inMs: m.arriveAt[coming]! - at }
 }
 
-/** What keeps everybody from deciding, or null. */
+/**
+ * Describes a partition or a shortage of running nodes. Returns null if neither is holding up the
+ * current block.
+ */
 function obstacle({ room: { quorum, names } }: Trace, script: LabScript, { at, seats, story }: Moment): Said | null {
   if (story !== null && seats.every(({ isFinal, isOut }) => isFinal || isOut)) return null
   const here = seats.flatMap(({ isOut }, node) => (isOut ? [] : [node]))

@@ -22,22 +22,22 @@ function search(cheats: number, seed: number): Search {
   return new Search(api, ROOM, cheats, below => random.below(below))
 }
 
-describe('the search for a fault', () => {
-  it('finds two final blocks where half of a room cheats, and leaves out what is not needed', async () => {
+describe('fault search', () => {
+  it('finds a fork when half of the nodes are Byzantine, and shrinks the set of faults', async () => {
     const found = (await search(2, 4).run(() => undefined))!
     expect(found.what).toBe('fork')
     expect(found.script.acts.length).toBeLessThanOrEqual(5)
     expect(found.script.acts.some(act => act.do === 'lie')).toBe(true)
   }, 120_000)
 
-  it('finds nothing where fewer than a third cheat', async () => {
+  it('finds no failure when fewer than a third of the nodes are Byzantine', async () => {
     for (const cheats of [0, 1]) {
       const looking = search(cheats, 5 + cheats)
       expect(await looking.run(tried => (looking.isOn = tried < 12)), `${cheats} cheats`).toBeNull()
     }
   }, 120_000)
 
-  it('goes on behind the picture, in a worker that ends with it', async () => {
+  it('runs in a background worker, which it closes on completion or failure', async () => {
     const random = new Random(4)
     let isOpen = false
     let die: (message: string) => void = () => undefined

@@ -1,15 +1,24 @@
-/** Looks for acts that break a promise or stop a room, tries one script after another, and leaves out of what it finds whatever is not needed. */
+/**
+ * Tries random sets of faults until a run violates an invariant or stalls, and then shrinks that
+ * set to the faults that are needed.
+ */
 import type { SimApi } from '../../bridge/api'
 import type { Act, LabScript } from '../../bridge/lab'
 import { playedTo } from './sideBySide'
 import type { Trace } from './trace'
 
-/** Everything that is done is over by then, ms… */
+/** All injected faults except Byzantine behaviour end by this time. */
 const CALM_FROM = 10_000
-/** …and so long after it a room goes on, if it can: after a tear nodes find each other again within some seconds. */
+/**
+ * A run counts as stalled if it finalises no block after this time. The margin is needed because
+ * nodes take several seconds to reconnect after a partition.
+ */
 const HEALED_AT = 26_000
 const UNTIL = 40_000
-/** Acts of one try. */
+/**
+ * The maximum number of crashes, partitions and slowdowns in one run, followed by their earliest
+ * start and the extra latency of a slow node.
+ */
 const MOST_TRIED = 7
 const FIRST_ACT = 2500
 const SLOW_MS = 600
@@ -17,23 +26,24 @@ const SLOW_MS = 600
 export interface Found {
   script: LabScript
   what: 'fork' | 'stall'
-  /** When it is seen, ms. */
+  /** When the failure becomes visible, in ms since the start. */
   at: number
 }
 
-/** Numbers from 0 on, below a limit. */
+/** Returns a random integer from 0 up to, but not including, `below`. */
 export type Draw = (below: number) => number
 
 export const byChance: Draw = below => Math.floor((crypto.getRandomValues(new Uint32Array(1))[0]! / 2 ** 32) * below)
 
-/** @param cheats so many nodes may make two blocks at a turn, the last ones of the room */
+/** @param byzantineCount how many nodes equivocate; these are the highest-numbered nodes */
 function randomActs({ nodes }: LabScript, cheats: number, draw: Draw): Act[] {
   const lies = Array.from({ length: cheats }, (_, i): Act => ({ do: 'lie', node: nodes - 1 - i, at: FIRST_ACT, how: 'two' }))
   const others = Array.from({ length: 1 + draw(MOST_TRIED) }, (): Act => {
     const at = FIRST_ACT + draw(CALM_FROM - FIRST_ACT - 500)
     const until = at + 100 + draw(CALM_FROM - at - 100)
     const node = draw(nodes)
-    // Who cheats and forgets is worse than a cheat: honest ones may forget while there is none.
+    // Data loss is left out, because a node that forgets its votes could act as one more Byzantine
+    // node.
     const kinds: Act[] = [
       { do: 'split', left: [...new Set(Array.from({ length: 1 + draw(nodes - 1) }, () => draw(nodes)))].slice(0, nodes - 1), at, until },
       { do: 'off', node, at, until },
@@ -44,14 +54,14 @@ function randomActs({ nodes }: LabScript, cheats: number, draw: Draw): Act[] {
   return [...lies, ...others]
 }
 
-/** What went wrong in a run to its end, or null. */
+/** Returns the failure in a completed run, or null. */
 function faultIn({ broken, stories }: Trace): Omit<Found, 'script'> | null {
   if (broken !== null) return { what: broken.isFork ? 'fork' : 'stall', at: broken.at }
   return stories.some(({ final }) => [...final.values()].some(({ at }) => at > HEALED_AT)) ? null : { what: 'stall', at: HEALED_AT }
 }
 
 export class Search {
-  /** False ends it after the present run. */
+  /** Set this to false to stop the search after the current run. */
   isOn = true
 
   constructor(
@@ -66,7 +76,10 @@ export class Search {
     return typeof trace === 'string' ? null : faultIn(trace)
   }
 
-  /** @param tell hears how many have been tried. @returns null when it was ended */
+  /**
+   * @param onProgress receives the number of runs tried so far
+   * @returns null if the search was stopped
+   */
   async run(tell: (tried: number) => void): Promise<Found | null> {
     for (let tried = 1; this.isOn; tried++) {
       const script = { ...this.script, seed: this.draw(0xffff), acts: randomActs(this.script, this.cheats, this.draw) }
@@ -77,7 +90,7 @@ export class Search {
     return null
   }
 
-  /** Leaves out one act after another, as long as the same goes wrong. */
+  /** Removes one fault at a time for as long as the run still fails in the same way. */
   async #shrink(found: Found): Promise<Found> {
     let small = found
     for (let i = 0; i < small.script.acts.length && this.isOn;) {

@@ -1,4 +1,6 @@
-/** The same script by other rules, one run after another. */
+/**
+ * Simulates the same script under different rules, one run at a time, for side-by-side comparison.
+ */
 import type { SimApi } from '../../bridge/api'
 import type { LabScript } from '../../bridge/lab'
 import { played } from '../../bridge/labLink'
@@ -10,14 +12,17 @@ type Rules = Pick<LabScript, 'family' | 'mode' | 'own'>
 
 export interface Beside {
   script: LabScript
-  /** Null: it has not been played yet. */
+  /** Null until the run has been simulated. */
   trace: Trace | null
 }
 
-/** Of each run, virtual ms: enough for seven blocks. */
+/** The virtual length of each run, which is enough for seven blocks. */
 const SHOWN_MS = 16_000
 
-/** One run from its start until then. @returns a sentence where there is none */
+/**
+ * Simulates a script from the start to `until`.
+ * @returns the trace, or an error message if the run failed
+ */
 export async function playedTo(api: SimApi, script: LabScript, until: number): Promise<Trace | string> {
   const opened = await api.openLab(script)
   if (!opened.ok) return opened.message
@@ -30,16 +35,22 @@ export async function playedTo(api: SimApi, script: LabScript, until: number): P
   return trace
 }
 
-/** Beside built-in rules somebody's own cheats stay, and nothing else of theirs. */
+/**
+ * Disables the custom script's ranking and vote delays, so that the built-in rules apply. Its
+ * Byzantine behaviour stays active.
+ */
 export const withoutRule = ({ own }: LabScript): Pick<Rules, 'own'> => (own === undefined ? {} : { own: { ...own, isRule: false } })
 
-/** Somebody's own rules if there are any, and those of every family; of its own the run keeps its mode. */
+/**
+ * Lists the user's custom rules, if any, followed by the rules of every family. The script's own
+ * family keeps its current mode.
+ */
 export const everyFamily = (script: LabScript, families: RoomRules['families']): Rules[] => [
   ...(script.own?.isRule ? [{ family: script.family, mode: script.mode, own: script.own }] : []),
   ...families.map(({ name }) => ({ family: name, mode: name === script.family ? script.mode : null, ...withoutRule(script) }))
 ]
 
-/** @param tell gets the rows each time one is ready */
+/** @param onUpdate receives all rows at the start and again whenever a run finishes */
 export async function others({ connection, script, cast }: Lab, choices: readonly Rules[], tell: (rows: readonly Beside[]) => void): Promise<void> {
   const rows: Beside[] = choices.map(rules => ({ script: { ...script, ...rules }, trace: null }))
   tell(rows)

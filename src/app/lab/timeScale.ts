@@ -1,21 +1,27 @@
-/** Time as the pictures show it: room for what happens, not for the clock. Stretches in which nothing is under way are folded. */
+/**
+ * A non-linear time axis for the diagrams. It compresses the periods in which no messages are in
+ * flight, which leaves more space for the activity.
+ */
 
-/** A pause of the room's pace takes the place of so many ms. */
+/** An idle period of one block interval takes up this much of the scale, in ms. */
 const PAUSE_PLACE = 100
-/** Pauses shorter than this belong to what is under way, ms. */
+/** A gap of up to this length counts as part of the surrounding busy period. */
 const SHORT_PAUSE_MS = 60
 
-/** Stretches in which something is under way, and the end of what is known. */
+/** Converts between times and positions on the scale, based on the busy periods recorded so far. */
 export class TimeScale {
   readonly #from: number[] = []
   readonly #to: number[] = []
-  /** Place of each stretch's beginning. */
+  /** The position at which each busy period starts. */
   readonly #places: number[] = []
   #until = 0
-  /** What a quiet stretch takes of its length. */
+  /** The length on the scale of one idle millisecond. */
   readonly #quiet: number
 
-  /** @param intervalMs between two blocks @param busyShare what a busy stretch takes of its length */
+  /**
+   * @param intervalMs the block interval
+   * @param busyScale the length on the scale of one busy millisecond
+   */
   constructor(
     intervalMs: number,
     readonly busyShare = 1
@@ -23,7 +29,7 @@ export class TimeScale {
     this.#quiet = PAUSE_PLACE / intervalMs
   }
 
-  /** Something is under way from then to then; in the order in which it began. */
+  /** Records that a message is in flight during this period. Calls must be in order of `from`. */
   busy(from: number, to: number): void {
     const last = this.#to.length - 1
     if (last >= 0 && from <= this.#to[last]! + SHORT_PAUSE_MS) {
@@ -44,7 +50,7 @@ export class TimeScale {
     return stretch < 0 ? 0 : this.#places[stretch]! + (this.#to[stretch]! - this.#from[stretch]!) * this.busyShare
   }
 
-  /** The newest stretch that begins at or before; -1: none. */
+  /** Returns the index of the last entry that is not greater than `value`, or -1. */
   #find(values: readonly number[], value: number): number {
     let [low, high] = [0, values.length]
     while (low < high) {
@@ -55,7 +61,7 @@ export class TimeScale {
     return low - 1
   }
 
-  /** @param time ms since the start */
+  /** Returns the position on the scale for a time in ms since the start. */
   place(time: number): number {
     const i = this.#find(this.#from, time)
     const inside = i < 0 ? 0 : Math.min(time, this.#to[i]!) - this.#from[i]!
@@ -71,7 +77,7 @@ export class TimeScale {
     return beyond <= length ? this.#from[i]! + beyond / this.busyShare : this.#to[i]! + (beyond - length) / this.#quiet
   }
 
-  /** Of all that is known. */
+  /** The length of the scale up to the end of the trace. */
   get length(): number {
     return this.place(this.#until)
   }

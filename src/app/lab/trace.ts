@@ -1,27 +1,30 @@
-/** All that a run has told so far, in the order of its time. It only grows: any moment of it can be read again. */
+/**
+ * The record of a run's messages, blocks and events in time order. It is append-only, so any
+ * earlier moment can be read again.
+ */
 import { MARKS } from '../../bridge/lab'
 import type { Broken, LabBlock, LabPiece, LabRoom, MessageColumns, OwnTrouble } from '../../bridge/lab'
 import { TimeScale } from './timeScale'
 
-/** Messages that there is room for at first: some ten blocks of a small room. */
+/** The initial capacity of the message columns, which holds about ten blocks of a small network. */
 const FIRST_ROOM = 1024
 
-/** When a node came to something about a height, and which block it was about. */
+/** The time at which a node notarised or finalised a block, and the index of that block. */
 export interface Reached {
   at: number
   block: number
 }
 
-/** One height as the whole run came to it. */
+/** The proposals, notarisations and finalisations at one height, across all nodes. */
 export interface HeightStory {
   height: number
-  /** When its first block was made. */
+  /** When the first block at this height was proposed. */
   struckAt: number
-  /** Index of the first message about it; Infinity while there is none. */
+  /** The index of the first message for this height, or Infinity if there is none yet. */
   firstMessage: number
-  /** Numbers of all its blocks. */
+  /** The indices of all blocks proposed at this height. */
   blocks: number[]
-  /** By node: when it had enough votes, and when it knew the block to be final. */
+  /** When each node notarised a block, and when it finalised one. */
   proved: Map<number, Reached>
   final: Map<number, Reached>
 }
@@ -42,24 +45,30 @@ function emptyColumns(length: number): MessageColumns {
 
 export class Trace {
   messages = emptyColumns(FIRST_ROOM)
-  /** Of `messages`; the columns have room for more. */
+  /** The number of messages. The columns may have spare capacity beyond it. */
   length = 0
   readonly blocks: LabBlock[] = []
   readonly heights = new Map<number, HeightStory>()
-  /** Everything up to here is told, ms since the start. */
+  /** The time up to which the trace is complete, in ms since the start. */
   until = 0
-  /** The history up to `wordsAt`, in four words; '' as long as the run has not come so far. */
+  /**
+   * A four-word digest of the run up to `fingerprintAt`. It is empty until the run reaches that
+   * time.
+   */
   words = ''
   broken: Broken | null = null
-  /** What has gone wrong in somebody's own rules first. */
+  /** The first error raised by the user's custom rules. */
   trouble: OwnTrouble | null = null
-  /** Who was convicted of making two blocks, or of voting twice, and when first. */
+  /**
+   * For each proposer whose block appears in evidence of misbehaviour, the time of the first such
+   * evidence.
+   */
   readonly convicted = new Map<number, number>()
   readonly scale: TimeScale
-  /** The longest way of a message so far, ms. */
+  /** The longest latency of any message so far. */
   longestWay = 0
 
-  /** @param busyShare room for what is under way, by its length */
+  /** @param busyScale the length on the time scale of one millisecond with messages in flight */
   constructor(
     readonly room: LabRoom,
     readonly wordsAt: number,
@@ -121,7 +130,7 @@ export class Trace {
     if (!places.has(node)) places.set(node, reached)
   }
 
-  /** How many messages have been sent by then. */
+  /** Returns the number of messages sent up to and including this time. */
   sentBy(time: number): number {
     const { sentAt } = this.messages
     let [low, high] = [0, this.length]
@@ -133,7 +142,10 @@ export class Trace {
     return low
   }
 
-  /** The next moment at which something happens, or the one before; the run's end or start where there is none. */
+  /**
+   * Returns the next or previous time at which a message is sent or arrives. If there is none, it
+   * returns the end or the start of the trace.
+   */
   step(time: number, forward: boolean): number {
     const { sentAt, arriveAt } = this.messages
     let best = forward ? this.until : 0
@@ -150,14 +162,14 @@ export class Trace {
     return best
   }
 
-  /** Is a message sent or read at this very moment? Blocks and votes only. */
+  /** Whether any message is sent at exactly this time. */
   isSending(time: number): boolean {
     const { sentAt } = this.messages
     for (let i = this.sentBy(time) - 1; i >= 0 && sentAt[i] === time; i--) return true
     return false
   }
 
-  /** Heights in order. */
+  /** The timelines in order of height. */
   get stories(): HeightStory[] {
     return [...this.heights.values()].sort((a, b) => a.height - b.height)
   }

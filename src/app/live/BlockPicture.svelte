@@ -2,7 +2,7 @@
   import MemeImage from '../screens/memes/MemeImage.svelte'
   import { blockMemes } from './blockMemes.svelte'
 
-  /** The meme that a block carries, over its maker's mark. */
+  /** Shows the meme that a block carries, on top of its proposer's avatar. */
   let { height }: { height: number } = $props()
   const meme = $derived(blockMemes.byHeight.get(height))
 </script>

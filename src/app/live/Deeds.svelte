@@ -6,14 +6,17 @@
   import { hearers } from './deed'
   import { lastDeeds } from './deeds'
 
-  /** Below the headline: who one is here, and what happened lately. */
+  /** Shows the user's name in the room and the recent events, below the headline. */
   let { nodes }: { nodes: readonly RingNode[] } = $props()
   const { session, clock } = useApp()
 
   const view = $derived(session.node)
   const head = $derived(view.chain ? decidedHead(view.chain.blocks, view.chain.headHash) : null)
   const deeds = $derived(view.status ? lastDeeds(view.events, view.status, head) : [])
-  /** Ages are told to so many ms. They step with the node's news, which are painted anyway, and by themselves only where there is none. */
+  /**
+   * The resolution of the displayed ages. They advance with the node's updates, which cause a paint
+   * anyway, and follow the clock only when no update arrives for this long.
+   */
   const AGE_STEP_MS = 10_000
   const now = $derived(clock.seconds - view.updatedAt < AGE_STEP_MS ? view.updatedAt : clock.seconds)
 </script>
@@ -24,7 +27,7 @@
 </ul>
 
 <style>
-  /* Only where the chain keeps its place beside the clock. */
+  /* The list is shown only in layouts where it does not push the chain away from the clock. */
   ul {
     display: none;
   }

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** SVG paths on a grid of 24. */
+  /** SVG paths on a 24 × 24 grid. */
   const ICONS = {
     meme: 'M4 20l1.2-4.6L16 4.6a1.6 1.6 0 0 1 2.3 0l1.1 1.1a1.6 1.6 0 0 1 0 2.3L8.6 18.8Z',
     ally: 'M12 20s-7.5-4.6-7.5-10A4.3 4.3 0 0 1 12 7.2 4.3 4.3 0 0 1 19.5 10c0 5.4-7.5 10-7.5 10Z',
@@ -12,7 +12,10 @@
 <script lang="ts">
   import Words from '../components/Words.svelte'
 
-  /** One thing to do: what, and what comes of it. `act`: an address, or what pressing does. */
+  /**
+   * One action on the Live screen. `labels` holds its title and a short description. `action` is a
+   * link target or a click handler.
+   */
   let { icon, words, act, primary = false }: { icon: keyof typeof ICONS; words: readonly string[]; act: string | (() => unknown); primary?: boolean } = $props()
 </script>
 
@@ -84,7 +87,10 @@
       padding: var(--gap-2) var(--gap-3);
     }
   }
-  /* On a phone all there is to do stays above the navigation; what comes of it is read out only. */
+  /*
+   * On a phone, all actions must fit above the navigation bar, so the descriptions are for screen
+   * readers only.
+   */
   @media (max-width: 479px) {
     a,
     button {

@@ -11,12 +11,15 @@
   import { isQuiet } from './deed'
   import Doing from './Doing.svelte'
 
-  /** What can be done with the others right now. Who is alone with the server is helped to fill the table first. */
+  /**
+   * The actions currently available in the live room. A user who is alone with the server is first
+   * offered practice nodes.
+   */
   let { nodes }: { nodes: readonly RingNode[] } = $props()
   const { session, announcer, overlay } = useApp()
 
   const node = $derived(session.node)
-  /** The first blocks come before anything that costs the node work. */
+  /** Extra work for the node is postponed until it has a final block. */
   const isSettled = $derived(session.live && (node.status?.finalHeight ?? 0) > 0)
   const isCut = $derived(isCutOff(node.peers))
   const practising = $derived(session.tab.extras?.list.length ?? 0)

@@ -6,7 +6,7 @@
   import { blockMemes } from './blockMemes.svelte'
   import { deedText } from './deed'
 
-  /** The words of the live room's heading. */
+  /** The text of the Live screen's heading. */
   let { nodes }: { nodes: readonly RingNode[] } = $props()
   const { session } = useApp()
 

@@ -4,11 +4,13 @@
   import { useApp } from '../context'
   import Bar from '../components/Bar.svelte'
 
-  /** The question that the room is asked, with its answers; while none is open, a way to ask one. */
+  /**
+   * Shows the room's poll and its results. While no poll is open, it offers a form to start one.
+   */
   const { session, announcer } = useApp()
   const id = $props.id()
 
-  /** MAX_POLL_OPTIONS of core/limits.ts, and the characters of a question and of an answer. */
+  /** The poll limits, which mirror those in core/limits.ts. The lengths are in characters. */
   const OPTIONS_MAX = 6
   const QUESTION_MAX = 140
   const OPTION_MAX = 40

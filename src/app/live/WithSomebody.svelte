@@ -8,7 +8,10 @@
   import type { RingNode } from '../logic/ring'
   import AmountForm from '../screens/node/AmountForm.svelte'
 
-  /** What one can do with somebody at the table: be allies, and give something. */
+  /**
+   * The actions available for another node in the room: proposing an alliance and sending a
+   * transfer.
+   */
   let { node, onclose }: { node: RingNode; onclose: () => void } = $props()
   const { session, announcer } = useApp()
 

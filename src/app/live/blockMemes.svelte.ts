@@ -1,14 +1,20 @@
-/** The memes that the newest blocks carry. Whoever shows the live room keeps it up to date. */
+/** A cache of the memes in the latest blocks. The Live screen keeps it up to date. */
 import type { MemeView } from '../../bridge/memes'
 
-/** Heights whose memes are kept at hand: more than the strip of newest blocks has. */
+/** The number of heights cached, which is more than the block strip shows. */
 const HEIGHTS_KEPT = 32
 
 class BlockMemes {
-  /** By height on the chain of the head: the newest that a person made; agents that make one for each block leave those to be seen. */
+  /**
+   * The newest user-made meme at each height of the head's chain. Automatic memes are omitted,
+   * because agents that create one per block would crowd out the others.
+   */
   byHeight = $state.raw<ReadonlyMap<number, MemeView>>(new Map())
 
-  /** @param memes newest first; what is older than all of them is as it was */
+  /**
+   * @param memes the latest memes, newest first; cached entries below their lowest height are
+   *   retained
+   */
   take(memes: readonly MemeView[]): void {
     const lowest = memes.at(-1)?.height ?? 0
     const older = [...this.byHeight].filter(([height]) => height < lowest)

@@ -10,31 +10,31 @@ const own = agents.find(({ mine }) => mine)!
 const says = (change: Partial<DeedFacts> = {}) =>
   deedText({ status, head, nodes: liveNodes(agents, peers, status), peers, hasSent: false, hasMeme: false, ...change })
 
-describe('the headline of the live room: what one’s own node did', () => {
-  it('tells of the vote for a block that won', () => expect(says({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
-  it('claims no vote that was not given', () => {
+describe('Live screen headline', () => {
+  it('reports the node’s vote for the winning block', () => expect(says({ head: { ...head, voted: true } })).toBe('You voted for Moth-42’s block, and it won.'))
+  it('does not report a vote that the node did not cast', () => {
     expect(says()).toBe('Moth-42’s block won.')
     expect(says({ hasSent: true })).toBe('You sent a block, and Moth-42’s won.')
   })
-  it('is proud of an own block, and of its meme', () => {
+  it('reports that the node’s own block won, and mentions its meme', () => {
     const mine = { ...head, proposer: own.publicKey, voted: true as const }
     expect(says({ head: mine })).toBe('Your block won.')
     expect(says({ head: mine, hasMeme: true })).toBe('Your block won, with your meme on it.')
   })
-  it('calls nothing won that is not', () => {
+  it('does not report a tentative block as a winner', () => {
     expect(says({ head: { ...head, status: 'tentative', voted: true } })).toBe('Moth-42’s block waits for votes.')
     expect(says({ head: { ...head, status: 'tentative', proposer: own.publicKey } })).toBe('Your block waits for votes.')
   })
-  it('says of a light node what it did: check', () => expect(says({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
-  it('tells who is here where only the server is, and counts nobody who sleeps', () => {
+  it('reports that a light node verified the block', () => expect(says({ status: { ...status, role: 'light' } })).toBe('You checked Moth-42’s block: it is final.'))
+  it('lists who is present when only the server is online, leaving out sleeping nodes', () => {
     const few = agents.map(agent => ({ ...agent, online: agent === agents[0] }))
     expect(says({ nodes: liveNodes(few, peers, status) })).toBe('You and Moth-42 are here.')
     expect(says({ nodes: [], peers: [] })).toBe('Only you are here now.')
   })
-  it('knows that it was cut off by hand', () => expect(says({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
+  it('reports that the user has cut the node off', () => expect(says({ peers: peers.map(peer => ({ ...peer, cut: true })) })).toBe('You are on your own now.'))
 })
 
-it('nobody who sleeps can hear one, whatever links there still are, and nobody at all without a link', () => {
+it('counts only online nodes as reachable, and none if there is no connection', () => {
   const nodes = liveNodes(
     agents.map((agent, i) => ({ ...agent, online: i < 2 })),
     peers,

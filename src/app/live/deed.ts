@@ -1,4 +1,6 @@
-/** What this tab's node did last, as one sentence: the headline of the live room. */
+/**
+ * Builds the Live screen's headline, which describes in one sentence what this tab's node did last.
+ */
 import type { BlockView, PeerView, Status } from '../../bridge/views'
 import { liveText } from '../i18n/live'
 import { isCutOff } from '../logic/condition'
@@ -6,23 +8,26 @@ import type { RingNode } from '../logic/ring'
 
 export interface DeedFacts {
   status: Status
-  /** The newest block that the chain goes on with; null: none yet. */
+  /** The latest block that the chain builds on, or null if there is none yet. */
   head: BlockView | null
   nodes: readonly RingNode[]
   peers: readonly PeerView[]
-  /** An own block of the same height is here. */
+  /** Whether this node proposed a block at the head's height. */
   hasSent: boolean
-  /** A meme of one's own is on the head. */
+  /** Whether the head carries one of this node's memes. */
   hasMeme: boolean
 }
 
-/** With so many others at the table it matters more who is here than who won. */
+/** With at most this many other nodes, the headline lists who is present instead of who won. */
 const FEW = 1
 
-/** Who else sits at the table and is awake. */
+/** Returns the other nodes that are online and not cut off. */
 const othersHere = (nodes: readonly RingNode[]): RingNode[] => nodes.filter(({ mine, online, cut }) => !mine && online && !cut)
 
-/** How many can hear this node: who sleeps cannot, even while the link to them has not been given up. */
+/**
+ * Counts the nodes that this node's messages reach. A sleeping node does not count, even if its
+ * connection is still open.
+ */
 export const hearers = (nodes: readonly RingNode[], peers: readonly PeerView[]): number => (peers.some(({ cut }) => !cut) ? othersHere(nodes).length : 0)
 
 export const isQuiet = (nodes: readonly RingNode[]): boolean => othersHere(nodes).length <= FEW

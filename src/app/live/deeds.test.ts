@@ -5,8 +5,8 @@ const me = { publicKey: 'me', name: 'Moth-42' }
 const events = told => told.map((event, i) => ({ seq: i, at: i, height: i, hash: `h${i}`, agents: ['fern'], text: '', ...event }))
 const texts = told => lastDeeds(events(told), me, { hash: 'head' }).map(({ text }) => text)
 
-describe('what happened lately, near the headline', () => {
-  it('is an own block that won, once, and the last that each of the others did', () => {
+describe('recent events near the headline', () => {
+  it('lists the node’s latest winning block and the latest event of each other agent', () => {
     expect(
       texts([
         { kind: 'joined', agents: ['wren'], text: 'Wren-88 joined.' },
@@ -17,7 +17,7 @@ describe('what happened lately, near the headline', () => {
       ])
     ).toEqual(['Fern-7 publishes a meme (text): “Hi Moth-42”.', 'Your block #3 won.', 'Wren-88 joined.'])
   })
-  it('speaks to its reader, and leaves out what the headline, the bubbles and oneself have said', () => {
+  it('addresses the user as “you”, and omits the head block, reactions and the user’s own actions', () => {
     expect(
       texts([
         { kind: 'social', text: '#0: Fern-7 proposes an alliance to Moth-42.' },

@@ -1,4 +1,6 @@
-/** What happened lately and is worth a line near the headline: an own block that won, and what the others did. */
+/**
+ * Selects the recent events shown near the headline: a win by this node, and what other nodes did.
+ */
 import type { BlockView, EventView, Hex } from '../../bridge/views'
 import { liveText } from '../i18n/live'
 
@@ -8,13 +10,13 @@ export interface Deed {
   text: string
 }
 
-/** More would push the chain out of its place beside the clock. */
+/** More lines would push the chain out of its position beside the clock. */
 const DEEDS = 3
 
 /**
- * Newest first; of each of the others only the last.
- * @param events oldest first
- * @param head the headline tells of it
+ * Returns the events to show, newest first, with at most one per agent.
+ * @param events the node's events, oldest first
+ * @param head the block that the headline describes, whose events are skipped
  */
 export function lastDeeds(events: readonly EventView[], me: { publicKey: Hex; name: string }, head: Pick<BlockView, 'hash'> | null): Deed[] {
   const told = new Set<Hex>()
@@ -34,7 +36,7 @@ function textOf({ kind, text, height, aside }: EventView, who: Hex, me: { public
   if (who === me.publicKey) return kind === 'won' ? liveText.wonBefore(height!) : null
   if (kind === 'joined' || kind === 'left') return text
   if (kind !== 'social' || aside === true) return null
-  // Its block comes first; what somebody has written stays as it is.
+  // Remove the block number and replace the user's name with "you", leaving quoted text unchanged.
   const [fact = '', ...quoted] = text.replace(/^#\d+: /, '').split('“')
   return [fact.replace(me.name, 'you'), ...quoted].join('“')
 }

@@ -1,7 +1,7 @@
-/** An agent's run as people read it. */
+/** Prepares an agent's block attempts for display. */
 import type { AttemptView } from '../../bridge/views'
 
-/** The steps of an attempt with the time since its start, ms. */
+/** Returns each step of an attempt with the milliseconds elapsed since the attempt started. */
 export function stepTimes({ startedAt, steps }: AttemptView): { name: AttemptView['steps'][number]['name']; ms: number }[] {
   return steps.map(({ name, at }) => ({ name, ms: at - startedAt }))
 }

@@ -7,4 +7,4 @@ it.each([
   ['1000', '1'],
   ['12500', '12.5'],
   ['123456789012345678', '123456789012345.678']
-])('writes %s thousandths as %s', (milli, text) => expect(amountText(milli)).toBe(text))
+])('formats %s thousandths as %s', (milli, text) => expect(amountText(milli)).toBe(text))

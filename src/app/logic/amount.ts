@@ -1,8 +1,14 @@
-/** Amounts as people write them. The chain counts in thousandths; nobody else should have to. */
+/**
+ * Formats amounts for display. The chain counts in thousandths, so amounts have three decimal
+ * places.
+ */
 
 const THOUSANDTHS = 3
 
-/** @param milli thousandths, decimal digits @returns for example `12.5`; no trailing zeros */
+/**
+ * @param thousandths the amount as a string of decimal digits
+ * @returns the amount without trailing zeros, such as `12.5`
+ */
 export function amountText(milli: string): string {
   const digits = milli.padStart(THOUSANDTHS + 1, '0')
   const fraction = digits.slice(-THOUSANDTHS).replace(/0+$/, '')

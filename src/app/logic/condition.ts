@@ -1,27 +1,42 @@
-/** The one thing a person should know right now about a live node, chosen from its views: cause and next step, worst first. */
+/**
+ * Picks the most serious problem of the running node, so that the banner can show the user one
+ * cause and one next step.
+ */
 import type { ChainView, PeerView, Status, StorageView, SyncingView, ValidationView } from '../../bridge/views'
 
 export type Condition =
   | { kind: 'fine' }
-  /** This node's state is not the one that the quorum has signed. Nothing it shows can be relied on. */
+  /**
+   * This node's state differs from the state that the quorum signed, so nothing it shows is
+   * reliable.
+   */
   | { kind: 'state-mismatch'; height: number }
-  /** The browser says there is no network, and no peer is left. */
+  /** The browser reports that it is offline, and no peer is connected. */
   | { kind: 'offline'; sinceMs: number }
-  /** The tab slept (phone in a pocket) and is behind. */
+  /** The tab was suspended (for example, on a locked phone) and has fallen behind. */
   | { kind: 'asleep'; sleptMs: number; behind: number }
   | { kind: 'syncing'; behind: number }
   | { kind: 'fetching'; sync: SyncingView }
-  /** The room has stalled and no automatic recovery has followed. `missing` has names. */
+  /**
+   * The room has stalled and no automatic recovery has followed. `missing` lists the names of the
+   * absent validators.
+   */
   | { kind: 'paused'; missing: readonly string[] }
   | { kind: 'no-quorum'; present: number; weight: number; needed: number }
-  /** Everybody has answered the room's authority, which is gone. */
+  /**
+   * The validators have answered a recovery call from the room's authority, which has since gone
+   * offline.
+   */
   | { kind: 'called'; reason: string }
-  /** A light node waits for the next final block, and does not see what is missing. */
+  /** A light node is waiting for the next final block and cannot see why it is late. */
   | { kind: 'standstill' }
-  /** This person has cut the tab off from everybody: an experiment, and nobody else's fault. */
+  /** The user has cut this tab off from all peers as an experiment. */
   | { kind: 'cut'; peers: number }
   | { kind: 'alone' }
-  /** Its turns are right all the same, as they go by the room's time. */
+  /**
+   * The device clock differs from the room's time. The node's turns are unaffected, because they
+   * use the room's time.
+   */
   | { kind: 'clock'; roomAheadMs: number }
   | { kind: 'storage-denied' }
   | { kind: 'storage-full'; usedBytes: number; quotaBytes: number }
@@ -36,15 +51,15 @@ export interface ConditionInput {
   browserOnline: boolean
   /** Time since a peer was last connected. */
   lonelyMs: number
-  /** Length of the last sleep of this tab while it has not caught up since, else 0. */
+  /** How long this tab was last suspended, or 0 if it has caught up since. */
   sleptMs: number
   /** The result of `missingInPause`. */
   missingInPause: readonly string[] | null
 }
 
-/** From this share of the quota on the node must prune, and the page says so. */
+/** Above this fraction of the storage quota the node must prune, and the user is warned. */
 const STORAGE_FULL_SHARE = 0.9
-/** Less than a minute nobody sees on a clock, ms. */
+/** Smallest clock skew that is reported. Users would not notice less than a minute. */
 const CLOCK_OFF_MS = 60_000
 
 export function conditionOf(input: ConditionInput): Condition {
@@ -71,10 +86,10 @@ export function conditionOf(input: ConditionInput): Condition {
   return { kind: 'fine' }
 }
 
-/** This person has cut the tab off from everybody. */
+/** Whether the user has cut this tab off from all its peers. */
 export const isCutOff = (peers: readonly PeerView[]): boolean => peers.length > 0 && peers.every(({ cut }) => cut)
 
-/** How many final blocks the best informed peer is ahead. */
+/** Returns how many final blocks this node is behind its most advanced peer. */
 function blocksBehind(status: Status, peers: readonly PeerView[]): number {
   const best = Math.max(status.finalHeight, ...peers.map(p => p.finalHeight ?? 0))
   return best - status.finalHeight

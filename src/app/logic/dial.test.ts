@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { followDial, RAPID_MS, readDial, nextBeat } from './dial'
 
-/** Every reading of one interval, as a timer that believes `nextMs` comes to see them. */
+/** Returns every reading in one interval, as seen by a timer that waits `nextMs` each time. */
 function readings(intervalMs: number): number[] {
   const shown: number[] = []
   for (let left = intervalMs; ;) {
@@ -13,36 +13,36 @@ function readings(intervalMs: number): number[] {
   }
 }
 
-describe('the dial', () => {
-  it('steps as seldom as its hand can still be followed, and strikes at midnight', () => {
+describe('readDial', () => {
+  it('uses the longest readable tick and ends at zero', () => {
     expect(readings(2000)).toEqual([2000, 1500, 1000, 500, 0])
     expect(readings(4000)).toEqual([4000, 3500, 3000, 2500, 2000, 1500, 1000, 500, 0])
     expect(readings(10_000)).toHaveLength(11)
     expect(readings(60_000)).toHaveLength(61)
   })
 
-  it('keeps its steps wherever in an interval somebody begins to look', () => {
+  it('aligns to the same ticks from any point in the interval', () => {
     expect(readDial(1999, 2000)).toEqual({ remainingMs: 2000, share: 0, nextMs: 499 })
     expect(readDial(1500, 2000)).toEqual({ remainingMs: 1500, share: 0.25, nextMs: 500 })
-    // The clocks of two machines are not one: midnight may be further away than an interval.
+    // Clock skew between machines can put midnight more than one interval away.
     expect(readDial(2600, 2000)).toMatchObject({ remainingMs: 3000, share: 0 })
   })
 
-  it('stands still between rapid blocks, and strikes when one fails to come', () => {
+  it('does not tick between rapid blocks and shows midnight only when a block is overdue', () => {
     expect(readings(600)).toEqual([600, 0])
     expect(readDial(-RAPID_MS + 1, 600).remainingMs).toBe(600)
     expect(readDial(-RAPID_MS, 600).remainingMs).toBe(0)
   })
 })
 
-describe('the next block of a node that only follows', () => {
+describe('the dial of a node that does not take part in rounds', () => {
   it.each([
     [1000, 4000],
     [4000, 4000],
     [4001, 8000],
     [0, 4000]
-  ])('at %i ms it is due at %i', (now, due) => expect(nextBeat(0, 4000, now)).toBe(due))
-  it('does not stand still at midnight when no block comes', () => {
+  ])('at %i ms, expects the next block at %i ms', (now, due) => expect(nextBeat(0, 4000, now)).toBe(due))
+  it('restarts the countdown when no block arrives', () => {
     const shown: number[] = []
     for (let now = 0; now <= 8000;) {
       const { remainingMs, nextMs } = followDial(0, 4000, now)

@@ -1,29 +1,44 @@
-/** The hand of a dial that ticks. Each step is a painting of the page, so there are as few as an eye can still read the time from. */
+/**
+ * Computes the position of the countdown dial, which reaches "midnight" when the next block is due.
+ * Every step of the hand causes a repaint, so the dial uses as few steps as remain readable.
+ */
 
-/** A clock that ticks; divisors of a second, so that the seconds beside the dial change with one of its steps. */
+/**
+ * The possible tick lengths. Each divides one second, so the seconds label changes together with
+ * the hand.
+ */
 const TICKS_MS = [1000, 500]
-/** Steps from one midnight to the next that look like a hand on its way; four must do where blocks come every two seconds. */
+/**
+ * Steps per block interval that make the hand appear to move. A two-second interval gets only four,
+ * because of the shortest tick.
+ */
 const STEPS = 8
 
-/** Blocks that follow one another faster than this cannot be followed by eye: what would move between them stands still. */
+/**
+ * At this block interval or below, the eye cannot follow individual blocks, so animations are
+ * turned off.
+ */
 export const RAPID_MS = 1500
 
-/** Milliseconds between two steps of the hand. */
+/** Returns the milliseconds between two steps of the hand. */
 const tickOf = (intervalMs: number): number => TICKS_MS.find(tick => intervalMs >= STEPS * tick) ?? TICKS_MS.at(-1)!
 
 export interface Reading {
-  /** Until the next midnight, milliseconds in whole steps; 0 when it has struck. */
+  /** Time until midnight, rounded up to whole ticks, or 0 once midnight has passed. */
   remainingMs: number
-  /** How much of the interval has passed, 0…1. */
+  /** The fraction of the interval that has elapsed, from 0 to 1. */
   share: number
-  /** Milliseconds until it reads otherwise; Infinity when it will not by itself. */
+  /** Time until the reading changes, or Infinity if it will not change before the next round. */
   nextMs: number
 }
 
-/** When the next block is due after one of this time, for a node that does not play the rounds itself. */
+/** Estimates when the next block is due, for a node that does not take part in rounds. */
 export const nextBeat = (last: number, intervalMs: number, now: number): number => last + intervalMs * Math.max(1, Math.ceil((now - last) / intervalMs))
 
-/** What a dial shows `remainingMs` before midnight. Between rapid blocks it stands at the full hour, and strikes only for one that fails to come. */
+/**
+ * Returns the dial's reading `remainingMs` before midnight. With rapid blocks the hand stays at
+ * twelve, and the dial shows midnight only when a block is overdue.
+ */
 export function readDial(remainingMs: number, intervalMs: number): Reading {
   const rapid = intervalMs <= RAPID_MS
   const untilStrike = remainingMs + (rapid ? RAPID_MS : 0)
@@ -34,7 +49,10 @@ export function readDial(remainingMs: number, intervalMs: number): Reading {
   return { remainingMs: shown, share: Math.max(0, 1 - shown / intervalMs), nextMs: remainingMs - (shown - tick) }
 }
 
-/** The dial of a node that does not play the rounds itself: midnight strikes for a tick, and the next one is awaited, whether a block has come or not. */
+/**
+ * Returns the reading for a node that does not take part in rounds. The dial shows midnight for one
+ * tick and then starts the next countdown, whether or not a block has arrived.
+ */
 export function followDial(last: number, intervalMs: number, now: number): Reading {
   const reading = readDial(nextBeat(last, intervalMs, now) - now, intervalMs)
   return { ...reading, nextMs: Math.min(reading.nextMs, tickOf(intervalMs)) }

@@ -1,9 +1,9 @@
-/** Which events the feed shows, and with which sign. */
+/** Selects the events that the feed shows and assigns their icons. */
 import type { EventView } from '../../bridge/views'
 
 export type FeedFilter = 'all' | 'blocks' | 'social' | 'network' | 'faults'
 
-/** Rows shown at once; older ones are in the chain. */
+/** Maximum number of rows in the feed. Older activity can be found in the chain. */
 export const FEED_ROWS = 60
 
 const GROUP: Record<EventView['kind'], Exclude<FeedFilter, 'all'>> = {
@@ -42,7 +42,10 @@ export const EVENT_SIGN: Record<EventView['kind'], string> = {
   peer: '⇄'
 }
 
-/** Newest first, at most FEED_ROWS. @param events oldest first */
+/**
+ * Returns at most MAX_FEED_ROWS matching events, newest first.
+ * @param events oldest first
+ */
 export function feedRows(events: readonly EventView[], filter: FeedFilter): EventView[] {
   return events
     .filter(({ kind, aside }) => aside !== true && (filter === 'all' || GROUP[kind] === filter))
@@ -50,17 +53,23 @@ export function feedRows(events: readonly EventView[], filter: FeedFilter): Even
     .reverse()
 }
 
-/** Older events than this are history (a first push, a catch-up), not news. */
+/** Older events (from the first update or from a sync) are history and are not announced. */
 const NEWS_MS = 10_000
 
-/** @returns what was said lately, by who said it; the last word counts @param now milliseconds since 1970 */
+/**
+ * @param now Unix time in milliseconds
+ * @returns the latest recent message of each agent, by public key
+ */
 export const sayings = (events: readonly EventView[], now: number): Map<string, string> =>
   new Map(events.flatMap(({ at, agents, says }) => (says !== undefined && now - at < NEWS_MS ? [[agents[0]!, says] as const] : [])))
 
-/** News that a person wants to hear without looking. @param now milliseconds since 1970 */
+/**
+ * Whether an event is recent and important enough for a toast and a screen reader announcement.
+ * @param now Unix time in milliseconds
+ */
 export const isNews = (event: EventView, now: number) => now - event.at < NEWS_MS && (event.kind === 'won' || GROUP[event.kind] === 'faults')
 
-/** An event's sentence around the block that it names, so that the name itself can be the link. */
+/** Splits an event's text around its block number, so that the number can be rendered as a link. */
 export function linkParts(event: EventView): { before: string; label: string; after: string } | null {
   if (event.hash === null || event.height === null) return null
   const label = `#${event.height}`

@@ -9,8 +9,8 @@ const status = (height: number, seatOf: Partial<SeatView> = {}, validator = fals
 const chain = (...blocks: { proposer: string; height: number; status: string }[]) => ({ blocks }) as unknown as ChainView
 const event = (kind: EventView['kind']) => ({ kind, text: kind }) as EventView
 
-describe('a newcomer’s first steps', () => {
-  it('begin before the registration', () =>
+describe('firstSteps', () => {
+  it('reports progress before the agent is registered', () =>
     expect(firstSteps(status(11, { registeredAt: null }), null, chain(), [])).toMatchObject({
       registeredAt: null,
       proposing: null,
@@ -18,36 +18,36 @@ describe('a newcomer’s first steps', () => {
       voting: false
     }))
 
-  it('name the first own block while it waits for its decision', () =>
+  it('reports the height of the node’s block while it is undecided', () =>
     expect(firstSteps(status(12), me, chain({ proposer: SELF, height: 13, status: 'proposed' }), [])?.proposing).toBe(13))
 
-  it('do not take a decided block, or somebody else’s, for one that waits', () =>
+  it('does not report a decided block or another node’s block as pending', () =>
     expect(
       firstSteps(status(13), me, chain({ proposer: SELF, height: 13, status: 'stale' }, { proposer: 'cd'.repeat(32), height: 14, status: 'proposed' }), [])
         ?.proposing
     ).toBeNull())
 
-  it('tell how the newest own block fared', () =>
+  it('reports the outcome of the node’s latest block', () =>
     expect(firstSteps(status(14), me, chain(), [event('won'), event('lost'), event('peer')])?.outcome?.kind).toBe('lost'))
 
-  it('say when the vote begins (R9)', () => expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
+  it('reports the height at which voting starts (R9)', () => expect(firstSteps(status(14, { votesFrom: 25 }), me, chain(), [])).toMatchObject({ votesFrom: 25, voting: false }))
 
-  it('stay until some heights after the vote began, then are gone', () => {
+  it('returns null some heights after voting has started', () => {
     expect(firstSteps(status(49, { votesFrom: 25 }, true), me, chain(), [])?.voting).toBe(true)
     expect(firstSteps(status(50, { votesFrom: 25 }, true), me, chain(), [])).toBeNull()
   })
 
-  it('are none for one that has left', () => expect(firstSteps(status(14), { ...me, status: 'left' }, chain(), [])).toBeNull())
+  it('returns null for an agent that has left', () => expect(firstSteps(status(14), { ...me, status: 'left' }, chain(), [])).toBeNull())
 })
 
-describe('what stands between an agent and a vote (R9)', () => {
+describe('voteOutlook (R9)', () => {
   const room = (membership: Status['room']['membership'], seatOf: Partial<SeatView> = {}, validator = false) =>
     ({ validator, seat: { ...seat, ...seatOf }, room: { membership } }) as Status
   const owner = (deposit: string) => ({ ...me, deposit })
 
-  it('is nothing for who votes, whatever the membership', () => expect(voteOutlook(room('stake', {}, true), owner('0')).kind).toBe('voting'))
+  it('reports a validator as voting under any membership rule', () => expect(voteOutlook(room('stake', {}, true), owner('0')).kind).toBe('voting'))
 
-  it('is a deposit or space where these count, and the height only after that', () => {
+  it('asks for a deposit or space where required, before reporting a start height', () => {
     const decided = { votesFrom: 25 }
     expect(voteOutlook(room('stake', decided), owner('0')).kind).toBe('needs-deposit')
     expect(voteOutlook(room('stake', decided), null).kind).toBe('needs-deposit')
@@ -56,7 +56,7 @@ describe('what stands between an agent and a vote (R9)', () => {
     expect(voteOutlook(room('open', decided), me)).toEqual({ kind: 'from', height: 25 })
   })
 
-  it('is company while there are too few, and else patience: never "5 of 4 members"', () => {
+  it('reports too few members only while the room is below the minimum', () => {
     expect(voteOutlook(room('open'), me)).toEqual({ kind: 'too-few', members: 2, needed: 4 })
     expect(voteOutlook(room('invited', { members: 5 }), null).kind).toBe('later')
   })

@@ -1,18 +1,21 @@
-/** Where a newcomer stands on the way from a fresh key to a vote. */
+/** Tracks a newcomer's progress from a fresh key to becoming a validator. */
 import type { AgentView, ChainView, EventView, SeatView, Status } from '../../bridge/views'
 
 export interface FirstSteps extends SeatView {
-  /** Height of the newest own block that waits for its decision; null while there is none. */
+  /** The height of this node's newest undecided block, or null if there is none. */
   proposing: number | null
-  /** The newest own block that was decided: won or lost, and why. */
+  /** The event that reports whether this node's last decided block won or lost, and why. */
   outcome: EventView | null
   voting: boolean
 }
 
-/** Heights over which a node counts as new. */
+/** A node counts as a newcomer for this many heights after it registers or starts voting. */
 const NEW_FOR_HEIGHTS = 24
 
-/** @returns null when there is nothing left to tell: the node votes and its blocks have been decided, or it is long since here */
+/**
+ * @returns null if there is nothing to show, because the agent is not active or is no longer a
+ *   newcomer
+ */
 export function firstSteps(status: Status, me: AgentView | null, chain: ChainView | null, events: readonly EventView[]): FirstSteps | null {
   const { seat, validator, height } = status
   if (me !== null && me.status !== 'active') return null
@@ -24,14 +27,14 @@ export function firstSteps(status: Status, me: AgentView | null, chain: ChainVie
   return { ...seat, proposing: own?.height ?? null, outcome, voting: validator }
 }
 
-/** What stands between an agent and a vote in this room. */
+/** Whether an agent votes in this room and, if not, what it still needs. */
 export type VoteOutlook =
   | { kind: 'voting' }
-  /** Votes weigh by what the agent has not brought yet, as far as is known here. */
+  /** Votes are weighted by stake or space, and as far as this node knows the agent has none yet. */
   | { kind: 'needs-deposit' | 'needs-space' }
   | { kind: 'from'; height: number }
   | { kind: 'too-few'; members: number; needed: number }
-  /** Registered or not, it takes some epochs. */
+  /** The agent must wait a few epochs, whether or not it is registered yet. */
   | { kind: 'later' }
 
 export function voteOutlook(status: Pick<Status, 'validator' | 'seat' | 'room'>, me: AgentView | null): VoteOutlook {

@@ -1,9 +1,9 @@
-/** Numbers as people read them. All functions are pure; the locale is the page's language, English. */
+/** Pure functions that format numbers, times and hashes for display, in English. */
 
-/** `03af91c2…` : enough of a hash to compare by eye; the whole of it is one copy button away. */
+/** Shortens a hash to a prefix such as `03af91c2…`, which is enough to compare by eye. */
 export const shortHash = (hash: string, digits = 8) => (hash.length > digits ? `${hash.slice(0, digits)}…` : hash)
 
-/** @param ms a duration; rounded to what a person would say, e.g. `0.4 s`, `7 s`, `3 min`, `2 h` */
+/** Formats a rounded duration, such as `0.4 s`, `7 s`, `3 min` or `2 h`. */
 export function duration(ms: number): string {
   const seconds = Math.max(0, ms) / 1000
   if (seconds < 1) return `${seconds.toFixed(1)} s`
@@ -12,10 +12,16 @@ export function duration(ms: number): string {
   return `${Math.round(seconds / 3600)} h`
 }
 
-/** @param ms a configured time; exact as far as it is short, since 1.5 s are not 2 s: `1.5 s`, `10 s`, `2 min`, `24 h` */
+/**
+ * Formats a configured interval, such as `1.5 s`, `10 s`, `2 min` or `24 h`. Short intervals are
+ * not rounded, because 1.5 s must not appear as 2 s.
+ */
 export const interval = (ms: number): string => (ms < 90_000 ? `${ms / 1000} s` : duration(ms))
 
-/** A countdown: `0:07`, or `1:02:07` for a daily midnight. Never below zero; the last started second counts. */
+/**
+ * Formats a countdown, such as `0:07` or `1:02:07`. It rounds up to whole seconds and never goes
+ * below zero.
+ */
 export function countdown(ms: number): string {
   const all = Math.ceil(Math.max(0, ms) / 1000)
   const pad = (n: number) => String(n).padStart(2, '0')
@@ -23,7 +29,7 @@ export function countdown(ms: number): string {
   return h > 0 ? `${h}:${pad(m)}:${pad(s)}` : `${m}:${pad(s)}`
 }
 
-/** @param bytes size; SI units as browsers show their quota */
+/** Formats a size in SI units, as browsers do for their storage quota. */
 export function byteSize(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB']
   let value = bytes
@@ -35,12 +41,14 @@ export function byteSize(bytes: number): string {
   return `${unit === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${units[unit]}`
 }
 
-/** Time of day with seconds, in the reader's own zone: feeds and logs. */
+/** Formats the time of day with seconds in the user's time zone, for feeds and logs. */
 export function clockTime(ms: number): string {
   return new Date(ms).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit', second: '2-digit' })
 }
 
-/** @param milli thousandths of the whole: `7 %`, `0.4 %`, never broken before its sign */
+/**
+ * Formats parts per thousand as a percentage, such as `7 %` or `0.4 %`, with a non-breaking space.
+ */
 export function percent(milli: number): string {
   return `${milli > 0 && milli < 10 ? (milli / 10).toFixed(1) : Math.round(milli / 10)}\u00A0%`
 }

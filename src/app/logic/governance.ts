@@ -1,26 +1,37 @@
-/** What a room's authority has asked for, and how far it has come. */
+/**
+ * Helpers for the authority's actions: tracking a requested rule change, and working out who can
+ * recover a stalled room.
+ */
 import type { AgentView, FamilyRules, RoomRules, Status } from '../../bridge/views'
 import { sameRules } from './families'
 
-/** A change of family that was handed to the network. */
+/** A change of family that has been submitted to the network. */
 export interface SentChange {
   rules: FamilyRules
-  /** Height of the head when it was sent. */
+  /** The head height at the time of submission. */
   atHeight: number
 }
 
 export type ChangeProgress =
-  /** In no block yet. */
+  /** The change is not in a block yet. */
   | { kind: 'waiting'; blocks: number }
-  /** In no block, and its epoch is too near by now: the chain will not take it any more. */
+  /**
+   * The change is not in a block, and its target epoch is now too close for the chain to accept it.
+   */
   | { kind: 'late' }
   | { kind: 'scheduled'; fromHeight: number; blocks: number }
   | { kind: 'in-force'; fromHeight: number }
 
-/** A change is sent for an epoch that leaves it so many blocks of a playground's epochs to get into one. */
+/**
+ * With the playground's epoch length, a change has this many blocks to be included before its
+ * target epoch is too close.
+ */
 const TOO_LATE_HEIGHTS = 8
 
-/** @param fromHeight the change's first height, once it was seen scheduled; null before */
+/**
+ * @param fromHeight the height at which the change takes effect, or null until it has been seen as
+ *   scheduled
+ */
 export function changeProgress(sent: SentChange, fromHeight: number | null, status: Pick<Status, 'height'>): ChangeProgress {
   if (fromHeight !== null) {
     const blocks = blocksUntil(fromHeight, status)
@@ -30,30 +41,50 @@ export function changeProgress(sent: SentChange, fromHeight: number | null, stat
   return blocks > TOO_LATE_HEIGHTS ? { kind: 'late' } : { kind: 'waiting', blocks }
 }
 
-/** The first height of a change that was asked for, if that is the one that is decided. */
+/**
+ * Returns the height at which the submitted change takes effect, or null if it is not the scheduled
+ * change.
+ */
 export function scheduledHeight({ rules, atHeight }: SentChange, scheduled: RoomRules['scheduled']): number | null {
   return scheduled !== null && sameRules(scheduled, rules) && scheduled.fromHeight > atHeight ? scheduled.fromHeight : null
 }
 
-/** A slower pace is worth a word from here on: nobody minds a shorter wait. */
+/**
+ * The user is warned about a slowdown to this block interval or longer. Shorter waits need no
+ * warning.
+ */
 const LONG_PACE_MS = 60_000
-/** A UTC day: midnight is every multiple of it. */
+/** Length of a UTC day. Every multiple of it is a midnight. */
 const DAY_MS = 86_400_000
 
-/** Families whose blocks lie on a grid of periods (R10): only there a change of pace can be prompt. */
+/**
+ * Families whose block times lie on a fixed grid (R10). Only these can change their interval
+ * promptly.
+ */
 const ON_GRID: readonly string[] = ['chaos', 'midnight']
 
-/** What a room waits for that changes to a much slower pace. */
+/** The waits that a room faces if it changes to a much longer block interval. */
 export interface SlowerPace {
-  /** When the first block by it comes, if one comes every day at 00:00 UTC, milliseconds since 1970. Null: at no time of day. */
+  /**
+   * For a daily schedule (00:00 UTC), the Unix time in milliseconds of the first slow block. Null
+   * for other schedules.
+   */
   firstAt: number | null
-  /** The first block comes within one interval of the last one before the change, else within two; and of a change back only the next block is waited for. */
+  /**
+   * If true, the first slow block comes within one interval of the last fast block, and reverting
+   * the change takes only one more block. If false, the first slow block comes within two
+   * intervals.
+   */
   isPrompt: boolean
-  /** Blocks, at most, from when a change back is asked for until it begins. */
+  /** The maximum number of blocks between a request to revert the change and its taking effect. */
   back: number
 }
 
-/** @param height of the head. @param wanted what is to be asked for now; null for a pace that is not slower, or not slow */
+/**
+ * @param height the head height
+ * @returns null unless the requested interval is longer than the current one and at least
+ *   SLOW_INTERVAL_MS
+ */
 export function slowerPace(
   { blockIntervalMs, promptPace, terms: { epochLength, lookahead } }: Pick<RoomRules, 'blockIntervalMs' | 'promptPace' | 'terms'>,
   height: number,
@@ -61,24 +92,32 @@ export function slowerPace(
   { family, paceMs, isDaily }: { family: string; paceMs: number; isDaily: boolean }
 ): SlowerPace | null {
   if (paceMs <= blockIntervalMs || paceMs < LONG_PACE_MS) return null
-  // A change is sent for the epoch after the earliest that takes it.
+  // A change targets the epoch after the earliest epoch that could accept it.
   const back = (lookahead + 2) * epochLength
   const lastAt = now + (back - (height % epochLength)) * blockIntervalMs
   const isPrompt = promptPace && ON_GRID.includes(family)
   return { firstAt: isDaily ? Math.ceil(lastAt / DAY_MS + (isPrompt ? 0 : 1)) * DAY_MS : null, isPrompt, back }
 }
 
-/** Blocks until the one with this height is made: 1 when it is the next. 0 when it is there. */
+/**
+ * Returns the number of blocks until `height`: 1 if it is the next block, and 0 if it has been
+ * reached.
+ */
 export const blocksUntil = (height: number, status: Pick<Status, 'height'>): number => Math.max(0, height - status.height)
 
-/** Voters beside oneself: those who are here, and those who are not. */
+/** Splits the other validators into those that are online and those that are not. */
 export function presentAndMissing(agents: readonly AgentView[]): { present: AgentView[]; missing: AgentView[] } {
   const others = agents.filter(agent => !agent.mine && agent.validator)
   return { present: others.filter(agent => agent.online), missing: others.filter(agent => !agent.online) }
 }
 
 /**
- * Who gets a room going again whose voters are missing: this tab's person, the authority that is here, the authority once it is back, the next tab of this browser, which takes the founder's place, or nobody.
+ * Returns who can recover a room that has lost its quorum:
+ * - `me`: this tab's user, who is the authority.
+ * - `authority`: the authority, which is online.
+ * - `authority-returns`: the authority, once it is back online.
+ * - `next-tab`: the next tab opened in this browser, which takes over the founder's identity.
+ * - `nobody`: the room has no authority.
  */
 export function wayOn({ authority }: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean) {
   if (authority === null) return 'nobody'
@@ -87,10 +126,13 @@ export function wayOn({ authority }: Pick<RoomRules, 'authority'>, agents: reado
   return ownNetwork ? 'next-tab' : 'authority-returns'
 }
 
-/** @returns the name of whoever could get the room going and is away; null: nobody, or that one is here */
+/** @returns the authority's name if it is offline, or null if it is online or the room has none */
 export const absentAuthority = (room: Pick<RoomRules, 'authority'>, agents: readonly AgentView[], ownNetwork: boolean): string | null =>
   ['authority-returns', 'next-tab'].includes(wayOn(room, agents, ownNetwork)) ? room.authority!.name : null
 
-/** The node has given up waiting *and* voters are missing: with all of them here a slow round is no reason to go on without anybody. */
+/**
+ * Whether the node has timed out and too few validators are present. A slow round alone does not
+ * justify removing validators.
+ */
 export const quorumGone = ({ reasonCode, quorum }: Pick<Status, 'reasonCode' | 'quorum'>): boolean =>
   reasonCode === 'no-quorum' && quorum.present < quorum.needed

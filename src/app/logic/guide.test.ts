@@ -28,8 +28,8 @@ const alliance = (members: string[], change = {}) => ({
   ...change
 })
 
-describe('P006: a guided way to the first agent', () => {
-  it('P006: each step is passed by what the node tells, in any order, and by nothing else', () => {
+describe('the first-agent guide', () => {
+  it('completes a step only when the node reports that it happened', () => {
     expect(advance(GUIDE_START, NOTHING)).toBe(GUIDE_START)
     expect(advance(GUIDE_START, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default is no agent of one’s own').toBe(GUIDE_START)
     expect(advance(GUIDE_START, { ...NOTHING, memeThere: true, alliances: [alliance([FERN])] }), 'the agent’s own memes and allies do not count').toBe(
@@ -45,7 +45,7 @@ describe('P006: a guided way to the first agent', () => {
     expect(currentStep(seen)).toBe('meme')
   })
 
-  it('P006: a meme counts once it is on the chain, an ally once the signed offer is', () => {
+  it('completes the meme and ally steps once the meme and the signed offer are on the chain', () => {
     const sent = notice(GUIDE_START, meme, MEME)
     expect(sent.meme).toBe(MEME)
     expect(advance(sent, NOTHING)).toBe(sent)
@@ -62,14 +62,14 @@ describe('P006: a guided way to the first agent', () => {
     expect(notice(GUIDE_START, { kind: 'heartbeat' }, null)).toBe(GUIDE_START)
   })
 
-  it('a step can be skipped, and is done all the same if it happens later', () => {
+  it('marks a skipped step as done if it happens later', () => {
     const skipped = skip(skip(GUIDE_START, 'start'), 'block')
     expect(currentStep(skipped)).toBe('votes')
     expect(advance(skipped, running({ outcome: 'accepted', hash: BLOCK })).passed).toEqual({ start: 'done', block: 'done' })
     expect(currentStep(GUIDE_STEPS.reduce(skip, GUIDE_START))).toBeNull()
   })
 
-  it('outlives a reload, and what somebody else wrote there', () => {
+  it('restores progress after a reload and ignores malformed stored data', () => {
     const storage = fakeStorage()
     const first = new Guide(storage)
     expect(first.look(running({ outcome: 'accepted', hash: BLOCK }))).toEqual(['start', 'block'])
@@ -90,7 +90,7 @@ describe('P006: a guided way to the first agent', () => {
     })
   })
 
-  it('works where storage is denied, and has words for each step', () => {
+  it('works without storage and has text for every step', () => {
     const guide = new Guide(null)
     guide.skip('start')
     expect(guide.step).toBe('block')

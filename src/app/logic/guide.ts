@@ -1,5 +1,7 @@
 /**
- * From a new tab to an agent with a block, a meme and an ally. Each step is passed by the real thing, as the node tells it, and stays passed; nothing here does anything by itself.
+ * Tracks the guide that takes a new user to an agent with a block, a meme and an ally. A step is
+ * completed when the node reports that it really happened, and it then stays completed. The guide
+ * never acts on the user's behalf.
  */
 import type { AllianceView } from '../../bridge/alliances'
 import type { TransactionIntent } from '../../bridge/api'
@@ -10,29 +12,35 @@ export type GuideStep = (typeof GUIDE_STEPS)[number]
 
 export interface GuideProgress {
   readonly passed: Partial<Record<GuideStep, 'done' | 'skipped'>>
-  /** The first own block that was accepted. */
+  /** The first of this node's blocks that was accepted. */
   readonly block: Hex | null
-  /** The meme that was handed in while the guide was open. */
+  /** The meme that the user submitted while the guide was open. */
   readonly meme: Hex | null
-  /** The alliance that was asked for, or signed: by its members or by its id. */
+  /**
+   * The alliance that the user proposed (identified by its members) or accepted (identified by its
+   * id).
+   */
   readonly ally: { readonly members: readonly Hex[] } | { readonly id: Hex } | null
 }
 
 export const GUIDE_START: GuideProgress = { passed: {}, block: null, meme: null, ally: null }
 
-/** What the page knows at one moment. */
+/** A snapshot of the app state that the guide depends on. */
 export interface GuideFacts {
-  /** Null: no node, or its view has not come yet. */
+  /** Null if no node is running or its agent view has not arrived yet. */
   agent: { program: 'default' | 'own'; attempts: readonly Pick<AttemptView, 'outcome' | 'hash'>[] } | null
-  /** The block whose page is open. */
+  /** The block that the Block screen is showing. */
   shownBlock: string | null
-  /** The meme of `progress.meme` is in a block of the head's chain. */
+  /** Whether `progress.meme` is in a block on the head's chain. */
   memeThere: boolean
-  /** Null: not known now. */
+  /** Null while the alliances are unknown. */
   alliances: readonly Pick<AllianceView, 'id' | 'status' | 'mine' | 'signedByMe' | 'members'>[] | null
 }
 
-/** What a person has handed in says which meme or ally to look for. @param meme id of the intent's meme, where it is one */
+/**
+ * Records which meme or alliance to watch for after the user submits a transaction.
+ * @param meme the meme's id, if the intent publishes a meme
+ */
 export function notice(progress: GuideProgress, intent: TransactionIntent, meme: Hex | null): GuideProgress {
   if (intent.kind === 'meme' && meme !== null && progress.passed.meme === undefined) return { ...progress, meme }
   if (progress.passed.ally !== undefined) return progress
@@ -40,13 +48,16 @@ export function notice(progress: GuideProgress, intent: TransactionIntent, meme:
   return intent.kind === 'accept-alliance' ? { ...progress, ally: { id: intent.alliance } } : progress
 }
 
-/** An offer counts while it stands, and an alliance even after its time; what was declined or broken is none. */
+/**
+ * An open offer counts, and so does an alliance that has run its term. A lapsed offer or a broken
+ * alliance does not.
+ */
 function isAlly({ ally }: GuideProgress, { id, status, mine, signedByMe, members }: NonNullable<GuideFacts['alliances']>[number]): boolean {
   if (ally === null || !mine || !signedByMe || status === 'lapsed' || status === 'broken') return false
   return 'id' in ally ? ally.id === id : ally.members.every(key => members.some(({ publicKey }) => publicKey === key))
 }
 
-/** @returns the very same progress where nothing was passed */
+/** @returns the same `progress` object if nothing has changed */
 export function advance(progress: GuideProgress, { agent, shownBlock, memeThere, alliances }: GuideFacts): GuideProgress {
   const block = progress.block ?? agent?.attempts.findLast(({ outcome, hash }) => outcome === 'accepted' && hash !== null)?.hash ?? null
   const is: Record<GuideStep, boolean> = {
@@ -65,12 +76,15 @@ export function skip(progress: GuideProgress, step: GuideStep): GuideProgress {
   return { ...progress, passed: { ...progress.passed, [step]: 'skipped' } }
 }
 
-/** The first step that is not behind; null: all are. */
+/** Returns the first step that is neither done nor skipped, or null if there is none. */
 export function currentStep({ passed }: GuideProgress): GuideStep | null {
   return GUIDE_STEPS.find(step => passed[step] === undefined) ?? null
 }
 
-/** What another build, or a curious person, may have written: what is not well-formed begins anew. */
+/**
+ * Validates stored progress, which another build or the user may have written. Malformed fields are
+ * reset.
+ */
 export function saneProgress(raw: unknown): GuideProgress {
   const { passed, block, meme, ally } = (raw ?? {}) as Record<string, unknown>
   const marks = (typeof passed === 'object' && passed !== null ? passed : {}) as Record<string, unknown>

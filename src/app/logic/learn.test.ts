@@ -15,13 +15,13 @@ const { status, round, agents } = new FakeNetwork(7).slices()
 const figures = (id: string, view: Parameters<typeof roomNumbers>[0]) =>
   Object.fromEntries(CHAPTERS.find(chapter => chapter.id === id)!.figures!(roomNumbers(view)!))
 
-describe('P007: the core concepts, in the numbers of the room on the screen', () => {
-  it('P007: agents, validators and producers, the flow of a block, security and economics each have a chapter', () => {
+describe('the concept chapters', () => {
+  it('cover agents, roles, block flow, security and economics', () => {
     expect(CHAPTERS.map(({ id }) => id)).toEqual(['agents', 'roles', 'flow', 'security', 'economics'])
     for (const { text } of CHAPTERS) expect(text.length).toBeGreaterThan(1)
   })
 
-  it('P007: another room has other numbers', () => {
+  it('show the numbers of the current room', () => {
     const view = { status, round, agents }
     expect(figures('flow', view)['A quorum is']).toBe(`${status.quorum.needed} of ${status.quorum.weight} votes`)
     expect(figures('agents', view)).toEqual({ 'Known here': '7 agents' })
@@ -51,7 +51,7 @@ describe('P007: the core concepts, in the numbers of the room on the screen', ()
     expect(figures('roles', { ...view, status: rich })['A newcomer votes']).toBe('at most 24 blocks after it was registered')
   })
 
-  it('the terms of a room are those of its genesis', () => {
+  it('take a room’s terms from its genesis', () => {
     const genesis = createGenesis({ name: 'x', time: 0, salt: new Uint8Array(32), founders: [], registrationGrant: 7n, epochLength: 6 })
     expect(roomTerms(genesis)).toEqual({
       registrationGrant: '7',
@@ -63,31 +63,31 @@ describe('P007: the core concepts, in the numbers of the room on the screen', ()
     })
   })
 
-  it('two quorums share more than may lie, whatever the weight', () => {
+  it('state a fault tolerance smaller than the overlap of two quorums, for any total weight', () => {
     for (let weight = 1; weight < 200; weight++) {
       const overlap = 2 * quorumWeight(weight) - weight
       expect(overlap).toBeGreaterThan(tolerated(weight))
-      // And what is left without the liars can still decide.
+      // The honest validators alone must still form a quorum.
       expect(weight - tolerated(weight)).toBeGreaterThanOrEqual(quorumWeight(weight))
       expect(3 * (tolerated(weight) + 1)).toBeGreaterThanOrEqual(weight)
     }
   })
 
-  it('without a room there are no numbers', () => expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
+  it('have no numbers without a room', () => expect(roomNumbers({ status: null, round: null, agents: [] })).toBeNull())
 
-  it('every link leads to a screen, every failure is one of the simulator', () => {
+  it('link only to existing screens and to flawed rules that the simulator has', () => {
     for (const [, href] of CHAPTERS.flatMap(({ links }) => links)) expect(parseRoute(href).screen, href).not.toBe('unknown')
     const known = AS_WRITTEN.map(({ id }) => id)
     for (const [id] of FAILURES) expect(known).toContain(id)
   })
 })
 
-describe('P008: the catalogue in the app', () => {
-  it.each(catalogue.entries.map(({ name }) => name))('%s has an address', name =>
+describe('the message catalogue', () => {
+  it.each(catalogue.entries.map(({ name }) => name))('has a route for %s', name =>
     expect(parseRoute(messageHref(name))).toEqual({ screen: 'learn', page: 'messages', entry: name })
   )
 
-  it('reads the stretches of an example', () => {
+  it('decodes the byte spans of an example', () => {
     const vote = catalogue.entries.find(({ name }) => name === 'vote')!.example!
     expect(shownSpans(vote.spans).map(({ path, at, size, reading }) => [path, at, size, reading.kind])).toEqual([
       ['kind', 0, 1, 'number'],

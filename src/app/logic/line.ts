@@ -1,11 +1,17 @@
-/** Who stands in line for one height, as far as anybody can know it. */
+/** Describes the proposer ranking of one height, as far as this node knows it. */
 import type { Candidate, FamilyRules } from '../../bridge/views'
 
-/** The line of one height, and the rules that made it; null where a node has forgotten them. */
+/**
+ * The candidates of one height and the rules that ranked them. `rules` is null if the node no
+ * longer has them.
+ */
 export interface Line {
   rules: FamilyRules | null
   candidates: readonly Candidate[]
 }
 
-/** False where only claims tell the order (proofs of space): then the line is no longer than what has arrived. */
+/**
+ * False if the ranking comes only from claims (proofs of space). Such a ranking lists only the
+ * claims that have arrived.
+ */
 export const knownBeforehand = (candidates: readonly Candidate[]): boolean => candidates.some(candidate => candidate.ticket !== '')

@@ -20,7 +20,7 @@ const block = (height: number, proposer: string, change: Partial<BlockView> = {}
   ...change
 })
 
-/** Heights 1 … n by these proposers, each on the one before. */
+/** Builds a chain of heights 1 to n with these proposers. */
 const chainOf = (proposers: readonly string[]): BlockView[] => proposers.map((proposer, i) => block(i + 1, proposer, { hash: `h${i + 1}`, parent: `h${i}` }))
 
 const agent = (publicKey: string, change: Partial<AgentView> = {}): AgentView => ({
@@ -65,8 +65,8 @@ const mining = (change: Partial<MiningStatus> = {}): MiningStatus => ({
   ...change
 })
 
-describe('V146: winner history', () => {
-  it('is the branch of the head, oldest first, without proposals and without blocks that lost', () => {
+describe('winnersOf', () => {
+  it('returns the head’s chain oldest first, without proposed or stale blocks', () => {
     const chain = chainOf(['a', 'b', 'a'])
     const blocks = [...chain, block(2, 'c', { status: 'stale', parent: 'h1' }), block(4, 'b', { hash: 'h4', parent: 'h3', status: 'proposed' })]
     expect(winnersOf({ headHash: 'h4', blocks }).map(({ height, proposer }) => [height, proposer])).toEqual([
@@ -78,8 +78,8 @@ describe('V146: winner history', () => {
   })
 })
 
-describe('V147, V150: who earned what', () => {
-  it('names everybody who won or may win, who won most first, with shares that add up and what each owns', () => {
+describe('winShares', () => {
+  it('lists past winners and active agents by number of wins, with their shares and balances', () => {
     const wins = winnersOf({ headHash: 'h4', blocks: chainOf(['a', 'b', 'a', 'x']) })
     const shares = sharesOf(wins, [
       agent('a'),
@@ -99,30 +99,30 @@ describe('V147, V150: who earned what', () => {
   })
 })
 
-describe('V156: never winning', () => {
+describe('oddsOf', () => {
   const wins = (proposers: readonly string[]) => winnersOf({ headHash: `h${proposers.length}`, blocks: chainOf(proposers) })
 
-  it('tells the pool, the wait on average, and how many would have waited as long by chance', () => {
+  it('returns the pool size, the average wait and the probability of the current wait', () => {
     expect(oddsOf(mining(), wins(['b', 'a', 'a', 'c']), 2000)).toEqual({ pool: 4, everyBlocks: 4, everyMs: 8000, dry: 3, asUnlucky: 42 })
     expect(oddsOf(mining(), wins(['a', 'a']), 2000)).toMatchObject({ dry: 2, asUnlucky: 56 })
     expect(oddsOf(mining(), wins(['a', 'b']), 2000)).toMatchObject({ dry: 0, asUnlucky: 100 })
     expect(oddsOf(mining({ eligible_pool_size: 1 }), wins(['b']), 2000)).toMatchObject({ everyBlocks: 1, dry: 0 })
   })
 
-  it('outside the pool waiting does not help, and nothing is said about luck', () => {
+  it('returns null for a node outside the pool', () => {
     expect(oddsOf(mining({ in_pool: false }), wins(['a']), 2000)).toBeNull()
     expect(oddsOf(mining({ eligible_pool_size: 0 }), [], 2000)).toBeNull()
   })
 })
 
-describe('V155: not eligible', () => {
+describe('eligibilityChecks', () => {
   it.each([
     ['nothing', {}, []],
     ['pool', { in_pool: false }, ['pool']],
     ['peers', { failing_checks: ['peers', 'streak'], sync_state: 'Isolated' }, ['peers', 'state', 'streak']],
     ['lag', { failing_checks: ['lag', 'streak'], sync_state: 'Behind', lag_blocks: 5 }, ['state', 'lag', 'streak']],
     ['streak', { failing_checks: ['streak'] }, ['streak']]
-  ] as const)('%s is missing: that is what is shown, and what to do about it', (_, change, missing) => {
+  ] as const)('reports the unmet checks, each with advice, when %s is missing', (_, change, missing) => {
     const status = mining(change as Partial<MiningStatus>)
     expect(
       checksOf(status)
@@ -135,18 +135,18 @@ describe('V155: not eligible', () => {
     }
   })
 
-  it('where the family asks for nothing more, only the pool counts', () => {
+  it('checks only pool membership if the family has no sync requirements', () => {
     expect(checksOf(mining({ gate: null, sync_state: 'Behind' }))).toEqual([{ name: 'pool', met: true }])
   })
 })
 
-describe('V157: a block that reached nobody', () => {
+describe('diagnoseDelivery', () => {
   const claim = (status: 'accepted' | 'lost' | 'failed'): MiningStatus['recent_claims'][number] => [
     5,
     { winner_id: 'b', tip_hash: `t${status}`, claimed_at: 0, slot_idx: 0, status, reason: null }
   ]
 
-  it('says nothing while turns succeed, and names the likeliest cause when most do not', () => {
+  it('reports nothing while most turns succeed, and the likeliest causes when most fail', () => {
     const lost = mining({ recent_claims: [claim('lost'), claim('failed'), claim('accepted')] })
     expect(undeliveredBy(mining({ recent_claims: [claim('accepted'), claim('accepted'), claim('lost')] }), [], [])).toEqual([])
     expect(undeliveredBy(mining(), [], [])).toEqual([])

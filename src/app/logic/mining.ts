@@ -1,10 +1,13 @@
-/** What the mining panel counts: whose blocks the chain has taken lately, what they earned, and what a turn is worth waiting for. Plain numbers, for people only. */
+/**
+ * Computes the statistics of the Turns screen: who won recent blocks, what they earned and how long
+ * this node can expect to wait. The numbers are for display only.
+ */
 import type { AgentView, BlockView, ChainView, Hex, MiningStatus } from '../../bridge/views'
 
-/** One decided height, oldest first. */
+/** The block that won one height. */
 export type Win = Pick<BlockView, 'hash' | 'height' | 'proposer' | 'proposerName' | 'rank' | 'status'>
 
-/** The blocks that the chain went on with, as far back as this page knows, final ones and those with a certificate. */
+/** Returns the known final and notarised blocks on the head's chain, oldest first. */
 export function winnersOf(chain: Pick<ChainView, 'headHash' | 'blocks'>): Win[] {
   const byHash = new Map(chain.blocks.map(block => [block.hash, block]))
   const wins: Win[] = []
@@ -14,21 +17,23 @@ export function winnersOf(chain: Pick<ChainView, 'headHash' | 'blocks'>): Win[] 
   return wins
 }
 
-/** One agent's part of these heights. */
+/** One agent's share of the recent blocks. */
 export interface Share {
   publicKey: Hex
   name: string
   mine: boolean
-  /** Of the heights in `winnersOf`. */
+  /** How many of the blocks from `winnersOf` the agent proposed. */
   blocks: number
-  /** Per cent, rounded. */
+  /** The same as a rounded percentage. */
   percent: number
-  /** Final blocks since its registration, and what it owns now, thousandths. */
+  /**
+   * The agent's final blocks since it registered. `balance` is its current balance in thousandths.
+   */
   blocksFinal: number
   balance: string
 }
 
-/** Everybody who has won one of these heights or may win the next, who won most first. */
+/** Lists every agent that won one of these blocks or is still active, with the most wins first. */
 export function sharesOf(wins: readonly Win[], agents: readonly AgentView[]): Share[] {
   const won = new Map<Hex, number>()
   for (const { proposer } of wins) won.set(proposer, (won.get(proposer) ?? 0) + 1)
@@ -41,19 +46,19 @@ export function sharesOf(wins: readonly Win[], agents: readonly AgentView[]): Sh
     .sort((a, b) => b.blocks - a.blocks || (a.name < b.name ? -1 : 1))
 }
 
-/** What chance alone would give, where all in the pool are alike. */
+/** The odds of winning if every agent in the pool is equally likely to win. */
 export interface Odds {
   pool: number
-  /** Heights from one win to the next on average. */
+  /** The average number of blocks between two wins. */
   everyBlocks: number
   everyMs: number
-  /** Heights since this agent's last win among those known here, or all of them when it has none. */
+  /** Blocks since this agent's last known win, or the number of known blocks if it has not won. */
   dry: number
-  /** Per cent of all agents alike who would have waited at least as long. */
+  /** The probability, in per cent, of waiting at least this long by chance alone. */
   asUnlucky: number
 }
 
-/** @returns null while this node is not in the pool: then it is no matter of luck */
+/** @returns null while this node is not in the pool and therefore cannot win */
 export function oddsOf({ in_pool, eligible_pool_size, my_node_id }: MiningStatus, wins: readonly Win[], blockIntervalMs: number): Odds | null {
   if (!in_pool || eligible_pool_size === 0) return null
   const last = wins.findLastIndex(({ proposer }) => proposer === my_node_id)
@@ -70,13 +75,16 @@ export function oddsOf({ in_pool, eligible_pool_size, my_node_id }: MiningStatus
 
 export type CheckName = 'pool' | 'state' | 'lag' | 'peers' | 'streak'
 
-/** One condition for using a turn. */
+/** One condition that a node must meet to use its turn. */
 export interface Check {
   name: CheckName
   met: boolean
 }
 
-/** In the order in which they can be met. Where the family asks for nothing, only the pool counts. */
+/**
+ * Returns the checks in the order in which a node can pass them. If the family has no sync
+ * requirements, only pool membership is checked.
+ */
 export function checksOf({ in_pool, gate, failing_checks, sync_state }: MiningStatus): Check[] {
   const pool: Check = { name: 'pool', met: in_pool }
   if (gate === null) return [pool]
@@ -90,7 +98,10 @@ export function checksOf({ in_pool, gate, failing_checks, sync_state }: MiningSt
   ]
 }
 
-/** Why an own block may not have reached anybody, most likely cause first; empty while nothing points to it. */
+/**
+ * A reason why this node's blocks may not be reaching its peers. `diagnoseDelivery` lists the
+ * likeliest first, and none while most turns succeed.
+ */
 export type Undelivered = 'no-peers' | 'no-direct-link' | 'no-relay' | 'lost-turns'
 
 export function undeliveredBy(

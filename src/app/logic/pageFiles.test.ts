@@ -10,7 +10,7 @@ it.each([
   ['the same build: only the connection was gone', async () => page('index-old.js'), 'gap'],
   ['a proxy whose server is being started anew', async () => new Response('Bad gateway', { status: 502 }), 'away'],
   ['nobody', async () => Promise.reject(new TypeError('Failed to fetch')), 'away']
-])('tells %s', async (_who, answer, lack) => {
+])('detects %s', async (_who, answer, lack) => {
   vi.stubGlobal('fetch', answer)
   expect(await whyMissing('http://room.example/', './assets/index-old.js')).toBe(lack)
 })

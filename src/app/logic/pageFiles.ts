@@ -1,15 +1,24 @@
 /**
- * Why a part of this page could not be loaded. Each build gives its files new names, so after an update an open tab asks for names that are gone; and while nobody serves the
- * page, what was not loaded before cannot come.
+ * Works out why a lazily loaded module failed to load. Each build gives its files new names, so
+ * after a deployment an open tab requests files that no longer exist. Alternatively, the server may
+ * be down.
  */
 
-/** Time for the page's own few hundred bytes. */
+/** Timeout for fetching the HTML page, which is only a few hundred bytes. */
 const PAGE_TIMEOUT_MS = 5000
 
-/** `away`: nobody serves the page now. `build`: there is another build of it. `gap`: it is the same; the connection was gone for a moment. */
+/**
+ * The cause of a load failure:
+ * - `away`: the server is not serving the page.
+ * - `build`: a different build has been deployed.
+ * - `gap`: the build is unchanged, so the connection must have dropped briefly.
+ */
 export type Lack = 'away' | 'build' | 'gap'
 
-/** @param page its address @param entry the file that it began with, as its markup names it */
+/**
+ * @param page the URL of the HTML page
+ * @param entry the path of this tab's entry script, as it appears in the HTML
+ */
 export async function whyMissing(page: string, entry: string): Promise<Lack> {
   try {
     const answer = await fetch(page, { cache: 'no-cache', signal: AbortSignal.timeout(PAGE_TIMEOUT_MS) })

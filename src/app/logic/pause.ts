@@ -1,13 +1,17 @@
-/** Whether the room is paused, as far as this node can tell. */
+/** Detects whether the room is paused, from this node's point of view. */
 import type { AgentView, Status } from '../../bridge/views'
 import { presentAndMissing } from './governance'
 
-/** A light node calls a stall a pause once a block is this late, ms: an automatic recovery is over by then. */
+/**
+ * A light node treats a stall as a pause once a block is this late. An automatic recovery would
+ * have finished by then.
+ */
 const LIGHT_PATIENCE_MS = 20_000
 
 /**
- * A light node hears no votes, so it names validators only if its links show that too few are here.
- * @param now this device's clock
+ * A light node receives no votes, so it names validators only if its connections show that too few
+ * are online.
+ * @param now the time on this device's clock
  * @returns the names of the missing validators, or null if the room is not paused
  */
 export function missingInPause(status: Status, agents: readonly AgentView[], now: number): string[] | null {

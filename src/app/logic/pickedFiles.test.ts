@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { pickedFiles } from './pickedFiles'
 
-/** As a browser has it: one list for good, which is emptied with the field. */
+/**
+ * Fakes a file input. As in a browser, its file list is live and empties when the value is cleared.
+ */
 function field(...names: string[]) {
   const files = names.map(name => new File([], name))
   return {
@@ -15,9 +17,9 @@ function field(...names: string[]) {
   }
 }
 
-it('all files are there that were picked, and the same ones can be picked again', () => {
+it('returns all selected files and clears the input so that they can be selected again', () => {
   const picker = field('agent.toml', 'agent.js')
   expect(pickedFiles(picker).map(({ name }) => name)).toEqual(['agent.toml', 'agent.js'])
   expect(picker.value).toBe('')
 })
-it('none are none', () => expect(pickedFiles({ files: null, value: '' })).toEqual([]))
+it('returns an empty list when no file is selected', () => expect(pickedFiles({ files: null, value: '' })).toEqual([]))

@@ -1,6 +1,7 @@
 /**
- * The files that somebody has picked. The field forgets them at once: a browser tells of another choice alone, and whoever is asked to save a file anew picks the same one again. Its list is
- * emptied with it, so it is copied first.
+ * Returns the files selected in a file input and clears the input. Browsers fire `change` only when
+ * the selection differs, so without clearing, the user could not pick the same file again after
+ * fixing it. Clearing also empties the live file list, so the list is copied first.
  */
 export function pickedFiles(field: Pick<HTMLInputElement, 'files' | 'value'>): File[] {
   const files = [...(field.files ?? [])]

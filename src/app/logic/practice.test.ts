@@ -15,8 +15,8 @@ const social = {
   ]
 } as unknown as NonNullable<NonNullable<Seen['agent']>['social']>
 
-describe('P116: four habits, each with a tip and how the node stands to it', () => {
-  it('P116: network, selection, memes and relations are each measured', () => {
+describe('best practices for agents', () => {
+  it('measures network, transaction selection, memes and relations', () => {
     const agent = { attempts: [attempt('a', 2), attempt(null, 50), attempt('b', 1)], metrics, social }
     const peers = [{ peerId: 'x', transport: 'tab' as const }]
     expect(practiceFigures({ status: { peers, eligible: true }, mining: { lag_blocks: 2, network_height: 9 }, agent })).toEqual({
@@ -27,13 +27,13 @@ describe('P116: four habits, each with a tip and how the node stands to it', () 
     })
   })
 
-  it('P116: each has a tip in words', () => {
+  it('has a tip for each practice', () => {
     for (const practice of PRACTICES) for (const words of agentText.practice.tips[practice]) expect(words.length).toBeGreaterThan(3)
     expect(agentText.practice.network(1, 2, false)).toBe('1 peer, 2 blocks behind, no turn now')
     expect(agentText.practice.selection(2, 3, 168)).toBe('Last 2 blocks: 3 transactions left out for want of room; 17\u00A0% of the limit used on average.')
   })
 
-  it('says nothing where there is nothing to measure', () => {
+  it('returns null for a practice that has no data yet', () => {
     expect(practiceFigures({ status: null, mining: null, agent: null })).toEqual({ network: null, selection: null, memes: null, relations: null })
     const young = {
       attempts: [attempt(null, 0)],

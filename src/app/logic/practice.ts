@@ -1,20 +1,25 @@
-/** Four habits of those whose blocks are liked, each with how this node stands to it now and where to look. */
+/** Measures how well this node follows four best practices that help its blocks get accepted. */
 import type { AgentRunView, MiningStatus, Status } from '../../bridge/views'
 
 export const PRACTICES = ['network', 'selection', 'memes', 'relations'] as const
 export type Practice = (typeof PRACTICES)[number]
 
-/** Attempts that are looked at: the newest that were made. */
+/** How many of the most recent attempts that produced a block are measured. */
 const RECENT_ATTEMPTS = 8
 
-/** What a habit is measured by; null where there is nothing to measure yet. */
+/** The measurements for each practice. A value is null while there is nothing to measure. */
 export interface PracticeFigures {
   network: { peers: number; lag: number | null; ready: boolean } | null
-  /** Transactions that the newest own blocks left out for want of room, and how full these were, milli. */
+  /**
+   * How many transactions did not fit into this node's recent blocks, and how full its blocks were.
+   */
   selection: { blocks: number; leftOut: number; fillMilli: number } | null
-  /** Memes since the agent began, and reactions per meme in the last blocks, milli. */
+  /**
+   * The number of memes since the agent started, and the reactions per meme in recent blocks, in
+   * thousandths.
+   */
   memes: { made: number; effect: number } | null
-  /** Opinions of those that it cares for on its blocks. */
+  /** The opinions on this agent's blocks from the agents that it tracks. */
   relations: { approvals: number; rejections: number; influence: number } | null
 }
 

@@ -1,4 +1,7 @@
-/** The steps of a proof in chapters, and edits of the file that they come from. */
+/**
+ * Prepares a proof for display: groups its steps, formats the proved value and lets the user tamper
+ * with the proof file.
+ */
 import type { ProofReport, ProofStep } from '../../core/proof/check'
 
 export type GroupKind = 'value' | 'branch' | 'era' | 'block' | 'ancestor' | 'sets' | 'signatures' | 'link' | 'trust'
@@ -7,12 +10,12 @@ export interface StepGroup {
   kind: GroupKind
   section: string
   ok: boolean
-  /** Number of the first step, and how many there are; they follow each other. */
+  /** The index of the group's first step. The group consists of `count` consecutive steps. */
   from: number
   count: number
 }
 
-/** In a state header the first branch is that of the validator sets. */
+/** In a state header, the first Merkle branch proves the validator sets. */
 function kindOf(step: ProofStep): GroupKind {
   const inHeader = step.section.startsWith('chain/')
   switch (step.kind) {
@@ -54,7 +57,10 @@ export function groupsOf(steps: readonly ProofStep[]): StepGroup[] {
 
 const isHex = (text: string) => /^(?:[0-9a-f]{2})+$/.test(text)
 
-/** Can a byte of this input be altered in the file? Texts and numbers are no bytes. */
+/**
+ * Whether the field at `pointer` is a hex string, so that the user can flip one of its bytes. Text
+ * and number fields cannot be altered.
+ */
 export function isAlterable(file: string, pointer: string): boolean {
   const value = at(JSON.parse(file), pointer)
   return typeof value === 'string' && isHex(value)
@@ -66,7 +72,10 @@ function at(root: unknown, pointer: string): unknown {
   return value
 }
 
-/** @param pointer of a hex field. @returns the text of the file with one bit of that byte flipped */
+/**
+ * @param pointer the JSON pointer of a hex field
+ * @returns the file's text with the lowest bit of that byte flipped
+ */
 export function flipByte(file: string, pointer: string, byte: number): string {
   const root: unknown = JSON.parse(file)
   const steps = pointer.split('/').slice(1)
@@ -80,7 +89,10 @@ export function flipByte(file: string, pointer: string, byte: number): string {
 
 const DECODER = new TextDecoder('utf-8', { fatal: true })
 
-/** A field of the proved value as people read it: names as text, amounts with a point, everything else as it is. */
+/**
+ * Formats a field of the proved value. Names are decoded as text, amounts get a decimal point and
+ * other values are shown unchanged.
+ */
 function fieldText(name: string, value: unknown, amount: (milli: string) => string): string {
   if (typeof value === 'string' && ['balance', 'deposit', 'fee', 'treasury'].includes(name) && /^\d+$/.test(value)) return amount(value)
   if (typeof value === 'string' && name === 'name' && isHex(value)) return nameOf(value) ?? value
@@ -97,7 +109,10 @@ function nameOf(hex: string): string | null {
   }
 }
 
-/** For a record of the registry, whose it is and what it has. */
+/**
+ * Returns a sentence with the agent's name and balance if the proof is of an agent record, and null
+ * otherwise.
+ */
 export function agentSentence(report: ProofReport, amount: (milli: string) => string): string | null {
   const { proved } = report
   if (proved === null || !/^agents\/records\/\d+$/.test(proved.path)) return null
@@ -105,7 +120,9 @@ export function agentSentence(report: ProofReport, amount: (milli: string) => st
   return `${nameOf(name) ?? 'This agent'} has ${amount(balance)}`
 }
 
-/** For the record of a block, of whatever age, its height; null: something else is proved. */
+/**
+ * Returns the height if the proof is of a recent or historical block record, and null otherwise.
+ */
 export function blockHeight({ proved }: ProofReport): number | null {
   return proved !== null && /^blocks\/(?:recent|history\/\d+)\/\d+$/.test(proved.path) ? (proved.value as { height: number }).height : null
 }
@@ -114,7 +131,7 @@ export function blockHeight({ proved }: ProofReport): number | null {
 export const provedBlock = (report: ProofReport): string | number | null =>
   report.proved?.kind === 'transaction' ? report.proved.path.split('/')[0]! : blockHeight(report)
 
-/** Rows of the table of what is proved; at most so many of a long list. */
+/** Returns the table rows for the proved value, at most `maxRows` of them. */
 export function provedRows(report: ProofReport, amount: (milli: string) => string, most = 24): { name: string; text: string }[] {
   const { proved } = report
   if (proved === null) return []

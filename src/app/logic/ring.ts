@@ -1,4 +1,4 @@
-/** Who sits where round the clock. There is a gap where the chain comes in. */
+/** Lays out the nodes on the ring around the dial, leaving a gap where the chain enters. */
 import type { AgentView, Hex, PeerView, Status, Transport } from '../../bridge/views'
 import type { SimNodeView } from '../../bridge/api'
 
@@ -7,7 +7,7 @@ export interface RingNode {
   name: string
   online: boolean
   validator: boolean
-  /** This tab's own agent; in the simulation, the node whose eyes we look through. */
+  /** Whether this is the tab's own agent or, in the simulation, the node whose view is shown. */
   mine: boolean
   headHeight: number | null
   headHash: Hex | null
@@ -15,26 +15,32 @@ export interface RingNode {
   transport: Transport | null
   peerId: string | null
   cut: boolean
-  /** Index in the simulation, null in a live network. */
+  /** The node's index in the simulation, or null in a live network. */
   index: number | null
 }
 
-/** Places of the ring, unit vectors from its centre; y grows downwards. */
+/** A position on the ring, as a unit vector from the centre. The y axis points down. */
 export interface Place {
   x: number
   y: number
 }
 
-/** Focusable nodes on the ring. More would be smaller than a finger (44 px) on the circle; the table lists the rest. */
+/**
+ * Maximum number of nodes on the ring. With more, each would be smaller than a touch target (44
+ * px), so the table lists the others.
+ */
 export const RING_NODES = 48
-/** From here on a small phone's ring has no room for all. */
+/** Above this number of nodes, the ring on a small phone cannot show them all. */
 export const RING_CROWD = 12
-/** Heights after its last heartbeat at which an agent that is not here is no longer drawn: two lifetimes of a heartbeat. */
+/**
+ * An offline agent is hidden this many heights after its last heartbeat, which is twice a
+ * heartbeat's lifetime.
+ */
 const GONE_AFTER_HEIGHTS = 32
-/** Rows of the table beside the ring. */
+/** Maximum number of rows in the node table beside the ring. */
 export const RING_TABLE_ROWS = 200
 
-/** Members of the simulation, in the order of their indexes. */
+/** Returns the simulated nodes in index order. */
 export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly AgentView[]): RingNode[] {
   const byKey = new Map(agents.map(a => [a.publicKey, a]))
   return nodes.map((node, index) => ({
@@ -54,14 +60,15 @@ export function simulatedNodes(nodes: readonly SimNodeView[], agents: readonly A
 }
 
 /**
- * Agents known to a live node, phones that leave the votes to others among them: itself first, then by name, so that everyone keeps a place whoever comes and goes. A crowd does not fit on the
- * ring: there those who are here come before those who are gone.
+ * Returns the agents that a live node knows, including light nodes that do not vote. The node
+ * itself comes first and the others follow by name, so positions stay stable as agents come and go.
+ * If they do not all fit on the ring, online agents come before offline ones.
  */
 export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView[], status: Status | null): RingNode[] {
   const peerByKey = new Map(peers.filter(p => p.publicKey !== null).map(p => [p.publicKey!, p]))
   const crowd = agents.length > RING_CROWD
   const order = (node: RingNode) => (node.mine ? 0 : node.online || !crowd ? 1 : 2)
-  // Whoever has just sat down is on the chain a block or two later.
+  // An agent that has just joined appears on the chain only a block or two later.
   const all = !status || agents.some(({ mine }) => mine) ? agents : [...agents, { publicKey: status.publicKey, name: status.name, mine: true } as AgentView]
   return all
     .filter(
@@ -88,13 +95,19 @@ export function liveNodes(agents: readonly AgentView[], peers: readonly PeerView
     .sort((a, b) => order(a) - order(b) || (`${a.name} ${a.publicKey}` < `${b.name} ${b.publicKey}` ? -1 : 1))
 }
 
-/** How many sit on the first side of a split room: a neighbour more than on the other where the number is odd. */
+/**
+ * Returns the size of the first side of a partition. That side gets the extra node if the count is
+ * odd.
+ */
 export const halfOf = (count: number): number => Math.ceil(count / 2)
 
-/** The chain has room between its neighbours: a sixth of the circle, however many sit there. */
+/** The gap left for the chain is at least a sixth of the circle, however many nodes there are. */
 const GAP = Math.PI / 3
 
-/** `count` places clockwise from the gap on, evenly spread. @param gap where the chain comes in: from the left, or on a phone from above */
+/**
+ * Returns `count` evenly spaced positions, clockwise from the gap.
+ * @param gap where the chain enters: from the left or, on a phone, from the top
+ */
 export function ringPlaces(count: number, gap: 'left' | 'top' = 'top'): Place[] {
   const step = Math.min((2 * Math.PI) / count, (2 * Math.PI - GAP) / Math.max(1, count - 1))
   const first = (gap === 'left' ? -Math.PI / 2 : 0) + Math.PI - ((count - 1) / 2) * step

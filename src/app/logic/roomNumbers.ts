@@ -1,31 +1,34 @@
-/** The numbers of the room that is on the screen, as the page of concepts tells them. */
+/** Collects the current room's numbers for the concept chapters of the Learn screen. */
 import type { FamilyRules, RoundView, Status } from '../../bridge/views'
 
 export interface RoomNumbers {
-  /** Of the validator set of the next height, and the weight that makes a quorum. */
+  /** The size and weight of the next height's validator set, and the weight needed for a quorum. */
   quorum: Status['quorum']
-  /** The room's own name. */
   name: string
   rules: FamilyRules
-  /** Everybody in the registry that is known here. */
+  /** The number of registered agents that this node knows. */
   agents: number
   membership: Status['room']['membership']
-  /** Most weight that may lie or be gone without harm: less than a third. */
+  /** The largest weight that can safely be Byzantine or offline, which is less than a third. */
   tolerated: number
   intervalMs: number
-  /** Of the round that is played; null between rounds, and in a light node. */
+  /** The slot length of the current round. Null between rounds and on a light node. */
   slotMs: number | null
   terms: Status['room']['terms']
   payout: Status['room']['payout']
-  /** Heights after its registration from which a newcomer votes at the latest (R9). */
+  /** The maximum number of heights between a newcomer's registration and its first vote (R9). */
   votesWithin: number
   finalHash: string
 }
 
-/** PROTOCOL, "The rounds": a quorum is more than two thirds, so with liars below a third two quorums meet in an honest member. */
+/**
+ * Returns the largest Byzantine weight that is tolerated. A quorum is more than two thirds, so
+ * while less than a third is Byzantine, any two quorums share an honest validator (see
+ * PROTOCOL.md).
+ */
 export const tolerated = (weight: number): number => Math.max(0, Math.ceil(weight / 3) - 1)
 
-/** @returns null before there is anything to tell of: no simulation and no node */
+/** @returns null until a simulation or a node has reported its status */
 export function roomNumbers(view: { status: Status | null; round: RoundView | null; agents: readonly unknown[] }): RoomNumbers | null {
   const { status } = view
   if (status === null) return null
@@ -42,7 +45,8 @@ export function roomNumbers(view: { status: Status | null; round: RoundView | nu
     slotMs: view.round?.slotMs ?? null,
     terms: room.terms,
     payout: room.payout,
-    // The last block of the epoch in which it registers decides the set `lookahead` epochs after the next.
+    // The last block of the registration epoch decides the validator set `lookahead` epochs after
+    // the next epoch.
     votesWithin: (lookahead + 1) * epochLength,
     finalHash: status.finalHash
   }

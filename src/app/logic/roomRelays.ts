@@ -1,8 +1,14 @@
-/** Which relays an invitation names: those that work, those that the server told, those that we came by. */
+/**
+ * Chooses the relays for an invitation link from those that are connected, those that the server
+ * listed and those in the link that this tab joined through.
+ */
 import type { NodeInfoView } from '../../bridge/views'
 import { ROOM_RELAYS } from '../routes'
 
-/** @returns distinct multiaddrs, working ones first, at most ROOM_RELAYS; failed ones are left out */
+/**
+ * @returns at most MAX_ROOM_RELAYS distinct multiaddrs, with connected relays first and failed
+ *   relays omitted
+ */
 export function roomRelays(fromLink: readonly string[], fromServer: readonly string[], info: NodeInfoView | null): string[] {
   const failed = new Set(info?.relays.filter(r => r.state === 'failed').map(r => r.address))
   const connected = info?.relays.filter(r => r.state === 'connected').map(r => r.address) ?? []

@@ -1,13 +1,16 @@
-/** Rows that did not change keep their identity from one push to the next, so that a keyed list touches only what changed. */
+/**
+ * Preserves the object identity of unchanged rows across updates, so that a keyed list re-renders
+ * only the rows that changed.
+ */
 
-/** Rows compared per push; a longer list is taken as new. */
+/** Lists longer than this are not compared, which bounds the work per update. */
 const ROWS_COMPARED = 2000
 
 /**
- * @param previous rows shown now
- * @param next rows just received: fresh objects, since they crossed a worker boundary
- * @param key what makes two rows the same thing
- * @returns `next` with every row that equals its predecessor replaced by that very object
+ * @param previous the rows currently shown
+ * @param next the rows just received, which are new objects because they came from a worker
+ * @param key returns the id of a row
+ * @returns `next`, with each unchanged row replaced by its object from `previous`
  */
 export function keepRows<Row extends object>(previous: readonly Row[], next: Row[], key: (row: Row) => string): Row[] {
   if (previous.length === 0 || next.length > ROWS_COMPARED) return next

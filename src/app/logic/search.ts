@@ -1,10 +1,13 @@
-/** Finding blocks among those on screen. */
+/** Searches the blocks that the page has loaded. */
 import type { BlockView } from '../../bridge/views'
 
-/** Hits shown: a maker's last hundred blocks; older ones are found by height. */
+/** Maximum number of results. A proposer's older blocks can still be found by height. */
 const SEARCH_HITS = 100
 
-/** @param wanted lower-case: a height, the start of a hash, or part of a maker's name @returns newest first */
+/**
+ * @param query a height, a hash prefix or part of a proposer's name, in lower case
+ * @returns the matching blocks, newest first
+ */
 export function matchingBlocks(blocks: readonly BlockView[], wanted: string): BlockView[] {
   return blocks
     .filter(b => String(b.height) === wanted || (wanted.length >= 4 && b.hash.startsWith(wanted)) || b.proposerName.toLowerCase().includes(wanted))
@@ -12,7 +15,10 @@ export function matchingBlocks(blocks: readonly BlockView[], wanted: string): Bl
     .slice(0, SEARCH_HITS)
 }
 
-/** What a node has added to the chain, newest first; what it sent and another block won is not among it. */
+/**
+ * Returns a proposer's final and notarised blocks, newest first. Proposals that lost are not
+ * included.
+ */
 export const blocksWonBy = (blocks: readonly BlockView[], publicKey: string): BlockView[] =>
   blocks
     .filter(({ proposer, status }) => proposer === publicKey && (status === 'final' || status === 'notarised'))

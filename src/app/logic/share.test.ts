@@ -8,8 +8,8 @@ const deflate = async (text: string): Promise<string> => {
   return Buffer.from(packed).toString('base64url')
 }
 
-describe('an agent in a link', () => {
-  it('comes back as it was, through the address bar', async () => {
+describe('agent links', () => {
+  it('round-trips any configuration and script through a URL', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: 'grapheme' }), fc.option(fc.string({ unit: 'grapheme' })), async (toml, script) => {
         const route = parseRoute(`#/agent/shared/${await pack({ toml, script })}`)
@@ -20,7 +20,7 @@ describe('an agent in a link', () => {
     )
   })
 
-  it('what is none gives nothing, and takes no longer for it', async () => {
+  it('returns null for input that is not a packed agent', async () => {
     for (const text of ['', 'x', '!!!', await deflate('null'), await deflate('[]'), await deflate('{"toml":1}'), await deflate('{"toml":"","script":{}}')])
       expect(await unpack(text)).toBeNull()
     await fc.assert(
@@ -31,7 +31,7 @@ describe('an agent in a link', () => {
     )
   })
 
-  it('a few bytes that claim to be megabytes are cut off', async () => {
+  it('rejects a decompression bomb', async () => {
     const bomb = await deflate(JSON.stringify({ toml: '#'.repeat(50 * UNPACKED_LENGTH) }))
     expect(bomb.length).toBeLessThan(UNPACKED_LENGTH / 4)
     expect(await unpack(bomb)).toBeNull()

@@ -1,13 +1,17 @@
 /**
- * An agent in a link: configuration and script, deflated, in the characters that a hash carries as they are. Everything in it is somebody else's: it is bounded while it is unpacked, and
- * only shown until the person takes it.
+ * Packs an agent's configuration and script into a link, as deflated JSON in base64url. A link is
+ * untrusted input, so its size is limited during decompression and the agent is only displayed
+ * until the user accepts it.
  */
 import type { AgentProgram } from '../../agent/config/config'
 
-/** Characters of JSON that a link may unpack to: the longest file and script. A few bytes can claim to hold more; they are cut off. */
+/**
+ * Limit on the decompressed JSON, which guards against decompression bombs. The longest valid
+ * configuration and script fit.
+ */
 export const UNPACKED_LENGTH = 64_000
 
-/** @returns what goes behind `#/agent/shared/` */
+/** @returns the part of the link that follows `#/agent/shared/` */
 export async function pack({ toml, script }: AgentProgram): Promise<string> {
   const plain = new Blob([JSON.stringify(script === null ? { toml } : { toml, script })])
   const packed = new Uint8Array(await new Response(plain.stream().pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer())
@@ -17,7 +21,10 @@ export async function pack({ toml, script }: AgentProgram): Promise<string> {
     .replaceAll('=', '')
 }
 
-/** @returns null for what is no agent. Never rejects. */
+/**
+ * Never rejects.
+ * @returns null if the text is not a packed agent
+ */
 export async function unpack(text: string): Promise<AgentProgram | null> {
   try {
     const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), character => character.charCodeAt(0))
@@ -29,7 +36,7 @@ export async function unpack(text: string): Promise<AgentProgram | null> {
   }
 }
 
-/** @returns null when there is more than UNPACKED_LENGTH of it */
+/** @returns the decoded text, or null if it is longer than MAX_UNPACKED_CHARS */
 async function bounded(stream: ReadableStream<Uint8Array>): Promise<string | null> {
   const reader = stream.getReader()
   const decoder = new TextDecoder('utf-8', { fatal: true })

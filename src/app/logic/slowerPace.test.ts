@@ -1,4 +1,4 @@
-/** A running room changes to one block a day: what its page says of the wait is what happens. */
+/** Checks the UI's slowdown estimate against a real node whose room changes to one block a day. */
 import { expect, it } from 'vitest'
 import { verifyZip215 } from '../../core/crypto/ed25519'
 import { DAY_MS, encodeParameters } from '../../core/families/midnight/parameters'
@@ -10,7 +10,7 @@ import { NodeTable } from '../../node/testing/table'
 import { roomOf, roomTerms, roundView } from '../../node/views/views'
 import { slowerPace } from './governance'
 
-/** Long, so that days of silence are few messages. */
+/** A long slot keeps the message count low over days of simulated time. */
 const SLOT_MS = 600_000
 const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS }
 const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
@@ -18,7 +18,7 @@ const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters(
 it.each([
   ['the next block comes at the next midnight, and the way back waits for one block', PACE_RULES],
   ['with older rules it comes a day later, and the way back takes as many blocks as were told', PACE_RULES - 1]
-])('M001: %s; the clock counts down to what was told', (_, schemaVersion) => {
+])('predicts and counts down to the first daily block at %s', (_, schemaVersion) => {
   const parameters = { ...CARRIES_ON, schemaVersion, config: quick, minCommittee: 1, heartbeatTtl: 1000, authority: signerAt(0).publicKey }
   const table = new NodeTable({ founders: 1, parameters, verify: check => verifyZip215(check) })
   const { tree } = table.cores[0]!
@@ -41,7 +41,8 @@ it.each([
 
   table.submit(0, { kind: 'configure', config: quick })
   let days = 0
-  // A minute after each midnight: a whole day of the old pace would be forty thousand blocks.
+  // Check one minute after each midnight, because a whole day at the old interval would be 40,000
+  // blocks.
   for (table.run(60_000); days < told.back && tree.final.state!.config.blockIntervalMs === DAY_MS; days++) table.run(DAY_MS)
   expect(tree.final.state!.config).toEqual(quick)
   if (told.isPrompt) expect(days).toBe(1)

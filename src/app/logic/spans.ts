@@ -1,32 +1,37 @@
-/** What the stretches of an encoded value say to a person. */
+/**
+ * Decodes the byte spans of an encoded message into values that the message catalogue can display.
+ */
 import type { CatalogueSpan } from '../../bridge/catalogue'
 
 export type Reading =
   | { kind: 'number' | 'time' | 'text'; text: string }
-  /** A field of variable length begins at this byte, counted as `ShownSpan.at` is. */
+  /**
+   * An SSZ offset. `at` is the byte at which the variable-length field starts, counted like
+   * `DecodedSpan.at`.
+   */
   | { kind: 'offset'; at: number }
   | { kind: 'empty' }
   | { kind: 'bytes' }
 
 export interface ShownSpan {
   path: string
-  /** First byte, counted from the start of the value. */
+  /** The index of the span's first byte within the encoded value. */
   at: number
   size: number
-  /** Hex of those that are shown, one each. */
+  /** The displayed bytes, each as two hex digits. A long span is truncated. */
   bytes: string[]
   reading: Reading
 }
 
 const DECODER = new TextDecoder('utf-8', { fatal: true })
-/** The one type of the schemas that is a time, ms since 1970. */
+/** The only schema type that holds a timestamp (Unix time in milliseconds). */
 const TIME = 'uint64 below 2^53'
 
 function numberOf(bytes: readonly string[]): bigint {
   return BigInt(`0x${[...bytes].reverse().join('')}`)
 }
 
-/** Letters padded with zeros, as names are; null for anything else. */
+/** Decodes zero-padded printable text, such as a name. Returns null for any other bytes. */
 function textOf(bytes: readonly string[]): string | null {
   const end = bytes.findLastIndex(byte => byte !== '00') + 1
   try {
@@ -37,7 +42,10 @@ function textOf(bytes: readonly string[]): string | null {
   }
 }
 
-/** Where what holds this field begins: at the first stretch inside it. An offset counts from there. */
+/**
+ * Returns the start of the container that holds this field. SSZ offsets are relative to that
+ * position.
+ */
 function startOfParent(spans: readonly Placed[], path: string): number {
   const parent = path.includes('/') ? path.slice(0, path.lastIndexOf('/') + 1) : ''
   return spans.find(span => span.path.startsWith(parent))?.at ?? 0

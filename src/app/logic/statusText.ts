@@ -3,6 +3,9 @@ import { t } from '../i18n'
 import { byCheckpointText } from '../i18n/finalisedBy'
 import type { ShownStatus } from './blockStatus'
 
-/** A block's status in words, which tell a checkpoint from a quorum. */
+/**
+ * Returns a block's status label, which distinguishes finalisation by a recovery checkpoint from
+ * finalisation by a quorum.
+ */
 export const statusText = (block: Pick<BlockView, 'checkpointHeight'>, status: ShownStatus): string =>
   block.checkpointHeight === undefined ? t.blockStatus[status] : byCheckpointText.status

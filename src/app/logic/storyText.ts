@@ -1,16 +1,20 @@
-/** A winner's story as one sentence, in the words of the family that put everybody in line. */
+/**
+ * Explains in one sentence why a block won, using the wording of the family that ranked the
+ * proposers.
+ */
 import type { Candidate, FamilyRules } from '../../bridge/views'
 import { t } from '../i18n'
 import { familyText } from './families'
 import { winnerStory, type Winner } from './winner'
 
-/** Names listed before "and 3 more". */
+/** How many skipped proposers are named before the sentence continues with "and 3 more". */
 const SKIPPED_NAMED = 2
 
 /**
- * @param candidates everyone in line at the block's height, in any order; empty: not known here
- * @param rules those of the block's height
- * @param live in a live network the node's own agent is "you"; in the simulation nobody is
+ * @param candidates the proposer ranking at the block's height, in any order; empty if unknown
+ * @param rules the rules at the block's height
+ * @param live whether to address this node's agent as "you", which applies in a live network but
+ *   not in the simulation
  */
 export function storyText(candidates: readonly Candidate[], block: Winner, rules: FamilyRules, live: boolean): string {
   if (block.checkpointHeight !== undefined) return t.story.checkpoint(block.proposerName)

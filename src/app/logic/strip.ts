@@ -1,9 +1,11 @@
-/** Which blocks the picture of a room shows as its chain. */
+/** Selects the blocks for the block strip on the Live screen. */
 import type { BlockView, ChainView } from '../../bridge/views'
 
 /**
- * One block for each of the newest heights, newest first: the one that the head stands on. Where that way is not known, as at a light node, the best that has not lost.
- * @param below the height that is being decided
+ * Returns one block for each of the latest heights, newest first, by following the head's
+ * ancestors. Where the ancestor is unknown, as on a light node, it picks the best-ranked block that
+ * is not stale.
+ * @param below the height currently being decided, which is excluded
  */
 export function newestBlocks({ blocks, headHash }: ChainView, below: number, count: number): BlockView[] {
   const found: BlockView[] = []

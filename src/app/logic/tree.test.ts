@@ -8,7 +8,7 @@ const lanesOf = (view: ChainView, max?: number) =>
   Object.fromEntries(layoutTree(view, max).rows.flatMap(row => row.cells.map(cell => [cell.block.hash, cell.lane])))
 
 describe('layoutTree', () => {
-  it('draws newest first and the path to the head in lane 0', () => {
+  it('orders rows newest first and puts the head’s chain in lane 0', () => {
     const tree = layoutTree(chain('c', [block('a', 1, 'g'), block('b', 2, 'a'), block('x', 2, 'a', 1), block('c', 3, 'b')]))
     expect(tree.rows.map(row => row.height)).toEqual([3, 2, 1])
     expect(tree.rows.flatMap(row => row.cells.filter(cell => cell.main).map(cell => [cell.block.hash, cell.lane]))).toEqual([
@@ -19,7 +19,7 @@ describe('layoutTree', () => {
     expect(tree.lanes).toBe(2)
   })
 
-  it('keeps a branch in one lane for as long as it lives', () => {
+  it('keeps a branch in one lane for its whole length', () => {
     const view = chain('c', [block('a', 1, 'g'), block('b', 2, 'a'), block('c', 3, 'b'), block('x', 2, 'a', 1), block('y', 3, 'x', 1), block('z', 3, 'b', 2)])
     const lanes = lanesOf(view)
     expect(lanes.x).toBe(1)
@@ -27,14 +27,14 @@ describe('layoutTree', () => {
     expect(lanes.z).toBe(2)
   })
 
-  it('uses a lane again once its branch has ended', () => {
+  it('reuses a lane once its branch has ended', () => {
     expect(lanesOf(chain('d', [block('a', 1, 'g'), block('x', 1, 'g', 1), block('b', 2, 'a'), block('y', 2, 'a', 1), block('d', 3, 'b')]))).toMatchObject({
       x: 1,
       y: 1
     })
   })
 
-  it('never puts two blocks of one height into one lane', () => {
+  it('never puts two blocks of the same height in one lane', () => {
     const blocks = [block('m', 1, 'g'), ...Array.from({ length: 4 }, (_, i) => block(`s${i}`, 1, 'g', i + 1)), block('n', 2, 'm'), block('t', 2, 's2', 1)]
     for (const row of layoutTree(chain('n', blocks)).rows) {
       const lanes = row.cells.map(cell => cell.lane)
@@ -42,7 +42,7 @@ describe('layoutTree', () => {
     }
   })
 
-  it('counts what finds no lane, losing no block', () => {
+  it('counts the blocks that do not fit into a lane', () => {
     const blocks = [block('m', 1, 'g'), ...Array.from({ length: 30 }, (_, i) => block(`s${i}`, 1, 'g', i + 1))]
     const [row] = layoutTree(chain('m', blocks)).rows
     expect(row!.cells).toHaveLength(TREE_LANES)

@@ -1,32 +1,35 @@
 /**
- * Where each block of the recent tree is drawn. Rows are heights, newest first; lane 0 is the chain that the head stands on,
- * every other branch keeps one lane for as long as it lives.
+ * Lays out the tree of recent blocks. Each row is a height, newest first. Lane 0 holds the head's
+ * chain, and every other branch keeps one lane for its whole length.
  */
 import type { BlockView, ChainView, Hex } from '../../bridge/views'
 
 export interface TreeCell {
   block: BlockView
   lane: number
-  /** On the path from the head down. */
+  /** Whether the block is the head or one of its ancestors. */
   main: boolean
-  /** Lane of the parent, when the parent is drawn. */
+  /** The parent's lane, or null if the parent is not drawn. */
   parentLane: number | null
 }
 
 export interface TreeRow {
   height: number
   cells: TreeCell[]
-  /** Blocks of this height that found no lane. */
+  /** The number of blocks at this height that did not fit into a lane. */
   hidden: number
 }
 
 export interface Tree {
   rows: TreeRow[]
-  /** Lanes in use, at least 1. */
+  /** The number of lanes in use, at least 1. */
   lanes: number
 }
 
-/** Lanes that fit a phone with 44 px targets beside the height; further forks are counted, and listed in the table. */
+/**
+ * This many 44 px lanes fit on a phone beside the height label. Further forks are only counted
+ * here, and listed in the table.
+ */
 export const TREE_LANES = 6
 
 export function layoutTree(chain: ChainView, maxLanes = TREE_LANES): Tree {
@@ -54,7 +57,10 @@ function pathTo(byHash: ReadonlyMap<Hex, BlockView>, head: Hex): Set<Hex> {
   return path
 }
 
-/** Greedy: a branch takes the first lane that is free from its first height to its last. Better ranks choose first. */
+/**
+ * Assigns lanes greedily. Each branch takes the first lane that is free over all its heights, and
+ * better-ranked branches choose first.
+ */
 function assignLanes(blocks: readonly BlockView[], main: ReadonlySet<Hex>): Map<Hex, number> {
   const lanes = new Map<Hex, number>([...main].map(hash => [hash, 0]))
   const busyUntil: number[] = []
@@ -68,7 +74,10 @@ function assignLanes(blocks: readonly BlockView[], main: ReadonlySet<Hex>): Map<
   return lanes
 }
 
-/** Paths of blocks off the main chain, each starting where it leaves another path, by ascending start. */
+/**
+ * Splits the blocks outside the main chain into linear branches, ordered by the height at which
+ * each one forks off.
+ */
 function branches(blocks: readonly BlockView[], main: ReadonlySet<Hex>): BlockView[][] {
   const off = blocks.filter(b => !main.has(b.hash)).sort((a, b) => a.height - b.height || a.rank - b.rank || (a.hash < b.hash ? -1 : 1))
   const tipOf = new Map<Hex, BlockView[]>()

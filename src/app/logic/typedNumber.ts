@@ -1,32 +1,39 @@
 /**
- * Numbers as people type them: `12.5`, `12,5`, `1 000`, `1'000.50`, `70%`. One reader for all fields. What can mean two numbers is asked, never guessed: `1,000` is one in one country and a
- * thousand in the next.
+ * Parses the numbers that users type into any field, such as `12.5`, `12,5`, `1 000`, `1'000.50` or
+ * `70%`. Ambiguous input is rejected instead of guessed: `1,000` means one in some countries and a
+ * thousand in others.
  */
 import { numberText } from '../i18n/numbers'
 
-/** What a field takes. All values are in units of its last decimal place: with three places, `2.5` is 2500. */
+/**
+ * The values that a field accepts. Values are scaled to integers, so with three decimal places
+ * `2.5` is 2500.
+ */
 export interface NumberRule {
   readonly places: number
   readonly least: bigint
   readonly most: bigint
-  /** A part of one, which may be given per cent. */
+  /** Whether the value is a fraction of one, which the user may also enter as a percentage. */
   readonly share?: boolean
-  /** What the field takes, in a sentence; made from the bounds where it is left out. */
+  /** The error message for invalid input. By default it is generated from the bounds. */
   readonly says?: string
 }
 
 export type TypedNumber = { readonly ok: true; readonly value: bigint } | { readonly ok: false; readonly message: string }
 
-/** Decimal places of amounts, seconds and shares. */
+/** Amounts, seconds and fractions all have three decimal places. */
 const THOUSANDTHS = 3
-/** As many digits as the node takes of an amount. */
+/** The node accepts amounts of up to 18 digits. */
 const MOST_MILLI = 10n ** 18n - 1n
 
 export const AMOUNT: NumberRule = { places: THOUSANDTHS, least: 1n, most: MOST_MILLI, says: numberText.amount }
 export const SHARE: NumberRule = { places: THOUSANDTHS, least: 0n, most: 1000n, share: true }
 export const wholeNumber = (least: number, most: number): NumberRule => ({ places: 0, least: BigInt(least), most: BigInt(most) })
 
-/** Digits in groups, as `1,000`, `1 000 000` or `1,00,000`, and decimals behind another sign. */
+/**
+ * Matches grouped digits, such as `1,000`, `1 000 000` or `1,00,000`, optionally followed by
+ * decimals after a different separator.
+ */
 const GROUPED = /^\d{1,3}([ '.,])(?:\d{2,3}\1)*\d{3}(?:(?!\1)[.,](\d*))?$/
 const PLAIN = /^(\d*)(?:[.,](\d*))?$/
 
@@ -51,25 +58,28 @@ export function readNumber(typed: string, rule: NumberRule): TypedNumber {
   return { ok: false, message: numberText.ambiguous(text, plainNumber(value, scale), plainNumber(other!, scale)) }
 }
 
-/** All that the text can mean: nothing, one number, or two. */
+/** Returns every number that the text could mean: none, one or two. */
 function readingsOf(text: string): Reading[] {
   const grouped = GROUPED.exec(text)
   const plain = /\d/.test(text) ? PLAIN.exec(text) : null
   const asPlain = plain === null ? [] : [{ whole: plain[1]!, fraction: plain[2] ?? '' }]
-  // No group begins a number with a zero: `0,123` is a decimal.
+  // A grouped number never starts with zero, so `0,123` is a decimal.
   if (grouped === null || text.startsWith('0')) return asPlain
   const fraction = grouped[2] ?? ''
   const end = grouped[2] === undefined ? text.length : text.length - fraction.length - 1
   return [{ whole: text.slice(0, end).replace(/\D/g, ''), fraction }, ...asPlain]
 }
 
-/** @returns null when it has more decimals than the field */
+/** @returns null if the number has more decimal places than the field allows */
 function valueOf({ whole, fraction }: Reading, places: number): bigint | null {
   const kept = fraction.replace(/0+$/, '')
   return kept.length > places ? null : BigInt(whole + kept.padEnd(places, '0'))
 }
 
-/** As a field shows it, so that `readNumber` takes it for nothing else: `2.5`, `1000`, and `1.2340`, since `1.234` can be a thousand. */
+/**
+ * Formats a value so that `parseNumber` reads it back unambiguously, such as `2.5` or `1000`. It
+ * writes `1.2340` because `1.234` could also mean 1234.
+ */
 export function plainNumber(value: bigint, places: number): string {
   const digits = String(value).padStart(places + 1, '0')
   const whole = digits.slice(0, digits.length - places)

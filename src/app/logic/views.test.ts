@@ -14,7 +14,7 @@ import { blocksWonBy, matchingBlocks } from './search'
 
 const slices = new FakeNetwork(4).slices()
 
-describe('condition of a live node: one sentence, worst first', () => {
+describe('conditionOf', () => {
   const peer = (finalHeight: number): PeerView => ({ ...slices.peers[0]!, finalHeight })
   const input = (change: Partial<ConditionInput> & { statusOf?: Partial<Status> } = {}): ConditionInput => ({
     status: { ...slices.status, ...change.statusOf },
@@ -32,36 +32,36 @@ describe('condition of a live node: one sentence, worst first', () => {
   const memory: StorageView = { ...slices.storage, kind: 'memory' }
   const quorum = { validators: 7, weight: 7, present: 3, needed: 5 }
 
-  it('has nothing to say when all is well', () => expect(kind({})).toBe('fine'))
-  it('T084: says that its own state is not what was signed, before all else', () => {
+  it('reports fine for a healthy node', () => expect(kind({})).toBe('fine'))
+  it('reports a state mismatch before any other problem', () => {
     const mismatch = { height: 7, expected: 'a', computed: 'b' }
     expect(conditionOf(input({ validation: { checkedHeight: 7, checks: 1, mismatch }, browserOnline: false, peers: [] }))).toEqual({
       kind: 'state-mismatch',
       height: 7
     })
   })
-  it('tells that nobody is there', () => expect(kind({ peers: [], statusOf: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
-  it('tells how many of how many are here without a quorum', () =>
+  it('reports a node without peers as alone', () => expect(kind({ peers: [], statusOf: { quorum: { validators: 1, weight: 1, present: 1, needed: 1 } } })).toBe('alone'))
+  it('reports the present, total and needed weight when there is no quorum', () =>
     expect(conditionOf(input({ statusOf: { quorum } }))).toEqual({ kind: 'no-quorum', present: 3, weight: 7, needed: 5 }))
   it('reports a pause before storage problems, which only some screens show', () =>
     expect(conditionOf(input({ missingInPause: ['Ada'], storage: memory, statusOf: { quorum } }))).toEqual({ kind: 'paused', missing: ['Ada'] }))
-  it('has no quorum sentence at exactly the quorum', () => expect(kind({ statusOf: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
-  it('says whom a room with enough voters waits for', () => {
+  it('reports no problem when exactly a quorum is present', () => expect(kind({ statusOf: { quorum: { ...quorum, present: 5 } } })).toBe('fine'))
+  it('reports that a room with enough validators is waiting for its authority', () => {
     const statusOf = { reasonCode: 'called', reason: 'Nothing becomes final until Lighthouse is back.' } as const
     expect(conditionOf(input({ statusOf }))).toEqual({ kind: 'called', reason: statusOf.reason })
   })
-  it('tells of a light node that waits for the next final block, alone or not, and first of the votes that it knows to be missing', () => {
+  it('reports a stalled light node with or without peers, but reports a missing quorum first', () => {
     const statusOf = { role: 'light', reasonCode: 'light', stalledSince: 1 } as const
     expect(kind({ statusOf })).toBe('standstill')
     expect(kind({ statusOf, peers: [] })).toBe('standstill')
     expect(kind({ statusOf: { ...statusOf, quorum } })).toBe('no-quorum')
     expect(kind({ statusOf: { ...statusOf, stalledSince: null } })).toBe('fine')
   })
-  it('is offline only when the last peer is gone too', () => {
+  it('reports offline only when no peer is connected either', () => {
     expect(kind({ browserOnline: false })).toBe('fine')
     expect(conditionOf(input({ browserOnline: false, peers: [], lonelyMs: 120_000 }))).toEqual({ kind: 'offline', sinceMs: 120_000 })
   })
-  it('tells of a wrong clock, which does not stop the node, after all that does', () => {
+  it('reports clock skew of a minute or more, with the lowest priority', () => {
     const statusOf = { roomAheadMs: 600_000 }
     expect(conditionOf(input({ statusOf }))).toEqual({ kind: 'clock', roomAheadMs: 600_000 })
     expect(kind({ statusOf: { roomAheadMs: -60_000 } })).toBe('clock')
@@ -70,27 +70,27 @@ describe('condition of a live node: one sentence, worst first', () => {
     expect(conditionText.clock(600_000, false)).toMatch(/^This computer’s clock is 10 minutes behind the room’s[.]/)
     expect(conditionText.clock(-7_200_000, true)).toMatch(/^This phone’s clock is 2 hours ahead of the room’s[.]/)
   })
-  it('tells of a sleep until the tab has caught up', () => {
+  it('reports a suspended tab until it has caught up', () => {
     const behind = { peers: [peer(slices.status.finalHeight + 41)], sleptMs: 180_000 }
     expect(conditionOf(input(behind))).toEqual({ kind: 'asleep', sleptMs: 180_000, behind: 41 })
     expect(kind({ ...behind, peers: [peer(slices.status.finalHeight)] })).toBe('fine')
   })
-  it('tells that storage is denied, and that it is nearly full', () => {
+  it('reports denied storage and nearly full storage', () => {
     expect(kind({ storage: memory })).toBe('storage-denied')
     expect(kind({ storage: { ...slices.storage, usedBytes: 91, quotaBytes: 100 } })).toBe('storage-full')
     expect(kind({ storage: { ...slices.storage, usedBytes: 90, quotaBytes: 100 } })).toBe('fine')
     expect(kind({ storage: { ...slices.storage, usedBytes: null } })).toBe('fine')
   })
-  it('shows how far the fetching of a state is, with counts, bytes and time left (T062)', () => {
+  it('reports state sync progress with part counts, bytes and time remaining', () => {
     const syncing = { phase: 'fetching' as const, height: 129, done: 12, total: 40, bytes: 84_000, peers: 3, etaMs: 2300 }
     expect(conditionOf(input({ statusOf: { syncing, reasonCode: 'syncing' } }))).toEqual({ kind: 'fetching', sync: syncing })
     expect(conditionText.fetching(syncing)).toBe('Fetching the state after block 129: 12 of 40 parts checked (84.0 kB) from 3 peers, about 2 s left.')
     expect(conditionText.fetching({ ...syncing, phase: 'checking', height: null, total: 0 })).toBe('Far behind: checking the certificates of a newer state.')
   })
-  it('puts catching up before storage', () => expect(kind({ storage: memory, statusOf: { reasonCode: 'syncing' } })).toBe('syncing'))
+  it('reports syncing before storage problems', () => expect(kind({ storage: memory, statusOf: { reasonCode: 'syncing' } })).toBe('syncing'))
 })
 
-describe('speech bubbles', () => {
+describe('speechBubbles', () => {
   const event = (at: number, agent: string, says?: string): EventView => ({
     seq: at,
     at,
@@ -101,7 +101,7 @@ describe('speech bubbles', () => {
     agents: [agent],
     ...(says === undefined ? {} : { says })
   })
-  it('hold the last word of each for some seconds', () => {
+  it('returns each agent’s latest message for a few seconds', () => {
     const events = [event(1000, 'a', 'Allies?'), event(2000, 'b', 'Hm.'), event(3000, 'a', 'Nice one!'), event(4000, 'c')]
     expect([...sayings(events, 5000)]).toEqual([
       ['a', 'Nice one!'],
@@ -111,8 +111,8 @@ describe('speech bubbles', () => {
   })
 })
 
-describe('ring', () => {
-  it('leaves twelve o’clock free and spreads nodes evenly', () => {
+describe('ring layout', () => {
+  it('places nodes on the unit circle and leaves the top free', () => {
     for (const count of [1, 2, 5, 6, 48]) {
       const places = ringPlaces(count)
       expect(places).toHaveLength(count)
@@ -123,7 +123,7 @@ describe('ring', () => {
     }
   })
 
-  it('shows oneself first, the others by name; those who left only while they are here, as phones without a vote are; in a crowd who is here before who is gone', () => {
+  it('lists this node first and the others by name, hides offline agents that left, and puts online agents first in a crowd', () => {
     const agent = (name: string, more: Partial<AgentView>): AgentView => ({
       ...slices.agents[0]!,
       publicKey: name.padEnd(64, '0'),
@@ -150,23 +150,23 @@ describe('ring', () => {
     ).toEqual(['me', 'amy', 'phone', 'zoe', 'gone'])
   })
 
-  it('has a seat for this tab before the chain knows its agent', () => {
+  it('includes this tab’s agent before it is registered on the chain', () => {
     const others = slices.agents.filter(({ mine }) => !mine)
     const [me, ...rest] = liveNodes(others, [], slices.status)
     expect(me).toMatchObject({ publicKey: slices.status.publicKey, name: slices.status.name, mine: true, online: true })
     expect(rest).toHaveLength(others.length)
   })
 
-  it('knows link and cut of a node by its key', () => {
+  it('matches a node to its peer connection by public key', () => {
     const peers = [{ ...slices.peers[0]!, cut: true, transport: 'relayed' as const }]
     const node = liveNodes(slices.agents, peers, slices.status).find(n => n.publicKey === peers[0]!.publicKey)
     expect(node).toMatchObject({ cut: true, transport: 'relayed', peerId: peers[0]!.peerId })
   })
 })
 
-describe('block status', () => {
+describe('displayStatus', () => {
   const line = [{ proposer: 'p', disqualified: true }] as Candidate[]
-  it('is a fault for a maker caught with two blocks, unless the block became final all the same', () => {
+  it('is fault for a block whose proposer equivocated, unless the block is final', () => {
     expect(shownStatus({ status: 'proposed', proposer: 'p' }, line)).toBe('fault')
     expect(shownStatus({ status: 'final', proposer: 'p' }, line)).toBe('final')
     expect(shownStatus({ status: 'stale', proposer: 'q' }, line)).toBe('stale')
@@ -174,7 +174,7 @@ describe('block status', () => {
   })
 })
 
-describe('feed', () => {
+describe('event feed', () => {
   const event = (seq: number, kind: EventView['kind'], more: Partial<EventView> = {}): EventView => ({
     seq,
     at: 1000,
@@ -186,7 +186,7 @@ describe('feed', () => {
     ...more
   })
 
-  it('is newest first, filtered and bounded', () => {
+  it('lists events newest first, applies the filter and limits the rows', () => {
     const events = [event(1, 'final'), event(2, 'peer'), event(3, 'evidence'), event(4, 'won')]
     expect(feedRows(events, 'all').map(e => e.seq)).toEqual([4, 3, 2, 1])
     expect(feedRows(events, 'blocks').map(e => e.seq)).toEqual([4, 1])
@@ -200,14 +200,14 @@ describe('feed', () => {
     ).toHaveLength(FEED_ROWS)
   })
 
-  it('announces fresh wins and faults, never history or small talk', () => {
+  it('announces recent wins and faults, but not old or routine events', () => {
     expect(isNews(event(1, 'won'), 1500)).toBe(true)
     expect(isNews(event(1, 'no-quorum'), 1500)).toBe(true)
     expect(isNews(event(1, 'won'), 60_000)).toBe(false)
     expect(isNews(event(1, 'final'), 1500)).toBe(false)
   })
 
-  it('links the block where the sentence names it, and not in the middle of a longer number', () => {
+  it('links the block number in the text without matching part of a longer number', () => {
     const about = { height: 12, hash: 'ab' }
     expect(linkParts(event(1, 'final', { ...about, text: 'Block #12 is final.' }))).toEqual({ before: 'Block ', label: '#12', after: ' is final.' })
     expect(linkParts(event(1, 'final', { ...about, text: 'After #128.' }))).toEqual({ before: 'After #128. ', label: '#12', after: '' })
@@ -215,21 +215,21 @@ describe('feed', () => {
   })
 })
 
-describe('numbers for people', () => {
-  it('counts down to the last started second and never below zero', () => {
+describe('number formatting', () => {
+  it('rounds a countdown up to whole seconds and never goes below zero', () => {
     expect([6001, 6000, 1, 0, -500, 65_000, 3_727_000].map(countdown)).toEqual(['0:07', '0:06', '0:01', '0:00', '0:00', '1:05', '1:02:07'])
   })
-  it('rounds durations and sizes to what one says', () => {
+  it('rounds durations and sizes', () => {
     expect([400, 7400, 180_000, 7_200_000].map(duration)).toEqual(['0.4 s', '7 s', '3 min', '2 h'])
     expect([0, 999, 1412, 14_000_000, 298_000_000].map(byteSize)).toEqual(['0 B', '999 B', '1.4 kB', '14.0 MB', '298 MB'])
   })
-  it('does not round a pace that somebody has set', () =>
+  it('does not round a short configured interval', () =>
     expect([100, 1500, 2000, 10_000, 600_000].map(interval)).toEqual(['0.1 s', '1.5 s', '2 s', '10 s', '10 min']))
-  it('tells the time of day with seconds', () => expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
+  it('formats the time of day with seconds', () => expect(clockTime(Date.UTC(2026, 0, 1, 12, 34, 56))).toMatch(/^\d\d:34:56$/))
 })
 
-describe('rows', () => {
-  it('keep their identity while nothing in them changes', () => {
+describe('reuseUnchangedRows', () => {
+  it('preserves the identity of unchanged rows only', () => {
     const before = [
       { id: 'a', n: 1 },
       { id: 'b', n: 1 }
@@ -248,9 +248,9 @@ describe('rows', () => {
   })
 })
 
-describe('search', () => {
+describe('block search', () => {
   const { blocks } = slices.chain
-  it('finds by height, by the start of a hash and by name, newest first', () => {
+  it('finds blocks by height, hash prefix and proposer name, newest first', () => {
     expect(matchingBlocks(blocks, '5').every(b => b.height === 5)).toBe(true)
     expect(matchingBlocks(blocks, '5').length).toBeGreaterThan(0)
     expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 10))).toEqual([blocks[0]])
@@ -259,7 +259,7 @@ describe('search', () => {
     expect(byName.every(b => b.proposerName === 'Moth-42')).toBe(true)
     expect(byName.map(b => b.height)).toEqual(byName.map(b => b.height).toSorted((a, b) => b - a))
   })
-  it('tells what somebody has added to the chain, without what lost', () => {
+  it('lists the blocks that a proposer won, without its stale blocks', () => {
     const { proposer } = blocks.find(({ status }) => status === 'final')!
     const sent = blocks.filter(block => block.proposer === proposer)
     const lost = { ...sent[0]!, hash: 'ff', height: 900, status: 'stale' as const }
@@ -268,13 +268,13 @@ describe('search', () => {
     )
     expect(blocksWonBy(blocks, 'nobody')).toEqual([])
   })
-  it('does not take two digits for a hash', () =>
+  it('does not treat two digits as a hash prefix', () =>
     expect(matchingBlocks(blocks, blocks[0]!.hash.slice(0, 2)).some(b => b === blocks[0])).toBe(blocks[0]!.hash.startsWith(String(blocks[0]!.height))))
 })
 
-describe('relays of an invitation', () => {
+describe('inviteRelays', () => {
   const info = (relays: NodeInfoView['relays']): NodeInfoView => ({ ...slices.info, relays })
-  it('names working ones first, failed ones never, each once', () => {
+  it('lists connected relays first and omits failed and duplicate relays', () => {
     const relays = roomRelays(
       ['/link', '/dead'],
       ['/server'],
@@ -286,7 +286,7 @@ describe('relays of an invitation', () => {
     )
     expect(relays).toEqual(['/works', '/server', '/link'])
   })
-  it('stays short enough for a QR code', () =>
+  it('limits the list so that the link fits in a QR code', () =>
     expect(
       roomRelays(
         Array.from({ length: 40 }, (_, i) => `/${i}`),

@@ -1,9 +1,12 @@
-/** Whether an agent votes, and what it still takes, as one sentence. */
+/** Describes in one sentence whether an agent votes and, if not, what it still needs. */
 import type { AgentView, Status } from '../../bridge/views'
 import { stepsText } from '../i18n/firstSteps'
 import { voteOutlook } from './firstSteps'
 
-/** @param agents all that are known; the first voter among them votes alone while there are too few */
+/**
+ * @param agents all known agents. While the room has too few members, the first validator among
+ *   them votes alone.
+ */
 export function voteText(status: Status, me: AgentView | null, agents: readonly AgentView[]): string {
   const outlook = voteOutlook(status, me)
   switch (outlook.kind) {

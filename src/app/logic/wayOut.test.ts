@@ -8,28 +8,28 @@ const founder = i => ({ publicKey: agents[i].publicKey, name: agents[i].name, mi
 const own = agents.findIndex(({ mine }) => mine)
 const missing = { reasonCode: 'no-quorum', quorum: { validators: 5, weight: 5, present: 1, needed: 4 } }
 
-/** What is offered where agent `i` has opened the room. */
+/** Returns the remedies in a room whose authority is agent `i`. */
 const offered = (kind, i, change = {}, ownNetwork = false) =>
   waysOut({ kind }, { status: { ...status, room: { ...status.room, authority: i === null ? null : founder(i) }, ...change }, agents: away, ownNetwork })
 
-describe('what a person can press when nothing becomes final', () => {
-  it('is nothing where others have to come back: whoever is invited now gets no vote', () => {
+describe('remediesFor', () => {
+  it('offers nothing when other validators have to return', () => {
     for (const i of [0, 4, null]) expect(offered('no-quorum', i, missing)).toEqual([])
     for (const kind of ['called', 'standstill']) expect(offered(kind, 4)).toEqual([])
   })
-  it('is a forced restart for the authority alone, and only once the room is paused', () => {
+  it('offers a forced restart only to the authority, and only once the room is paused', () => {
     expect(offered('paused', own, missing)).toEqual(['force-restart'])
     expect(offered('paused', 4, missing)).toEqual([])
     expect(offered('no-quorum', own, missing)).toEqual([])
   })
-  it('is another tab where the room lives in one browser, whoever is awaited', () => {
+  it('offers to open another tab in a browser-only room', () => {
     expect(offered('paused', own, missing, true)).toEqual(['open-tab', 'force-restart', 'new-room'])
     expect(offered('paused', 4, missing, true)).toEqual(['open-tab', 'new-room'])
     expect(offered('no-quorum', 4, missing, true)).toEqual(['open-tab'])
     expect(offered('called', 4, {}, true)).toEqual(['open-tab'])
     expect(offered('standstill', 0, {}, true)).toEqual([])
   })
-  it('is an invitation for a node that is alone, but not for a phone, which needs somebody with the blocks', () => {
+  it('offers an invitation to a full node without peers, but not to a light node', () => {
     expect(offered('alone', own)).toEqual(['invite'])
     expect(offered('alone', own, {}, true)).toEqual(['open-tab'])
     expect(offered('alone', 4, { role: 'light' })).toEqual([])

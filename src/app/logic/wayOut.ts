@@ -1,4 +1,7 @@
-/** What a person can press when something is wrong with the live node: only what helps, and nothing where others have to act. */
+/**
+ * Chooses the buttons to offer when the running node has a problem. It offers only actions that
+ * help, and none if other users have to act.
+ */
 import type { AgentView, Status } from '../../bridge/views'
 import type { Condition } from './condition'
 import { absentAuthority } from './governance'
@@ -8,11 +11,11 @@ export type WayOut = 'reload' | 'reconnect' | 'force-restart' | 'open-tab' | 'ne
 export interface Place {
   status: Status
   agents: readonly AgentView[]
-  /** The room has no server: it lives in the tabs of this browser. */
+  /** Whether the room has no server and exists only in this browser's tabs. */
   ownNetwork: boolean
 }
 
-/** @returns the best first */
+/** @returns the remedies, best first */
 export function waysOut({ kind }: Condition, { status, agents, ownNetwork }: Place): WayOut[] {
   const { authority } = status.room
   switch (kind) {
@@ -20,14 +23,14 @@ export function waysOut({ kind }: Condition, { status, agents, ownNetwork }: Pla
       return ['reload']
     case 'cut':
       return ['reconnect']
-    // A newcomer gets a vote by a block that is final: whoever is invited now changes nothing.
+    // Inviting does not help, because a newcomer becomes a validator only through a final block.
     case 'no-quorum':
       return ownNetwork ? ['open-tab'] : []
     case 'paused': {
       const restart: WayOut[] = authority?.mine === true && status.role !== 'light' ? ['force-restart'] : []
       return ownNetwork ? ['open-tab', ...restart, 'new-room'] : restart
     }
-    // In a browser of its own, the next tab takes the place of the one that is awaited.
+    // In a browser-only room, the next tab takes over the identity of the missing authority.
     case 'called':
     case 'standstill':
       return ownNetwork && absentAuthority(status.room, agents, ownNetwork) !== null ? ['open-tab'] : []

@@ -24,44 +24,44 @@ const ash = candidate(2, 'Ash', 'c0000000')
 const MIDNIGHT = { family: 'midnight', mode: 'lowestHash' }
 const by = (family: string, mode = '') => ({ family, mode })
 
-describe('why a block won (PROTOCOL R1: who stood before whom, and whose block came)', () => {
-  it('says you, but only in a live network', () => {
+describe('explaining why a block won (R1)', () => {
+  it('addresses the user as "you" only in a live network', () => {
     const me = { ...moth, mine: true }
     expect(storyText([me, fern], madeBy(me), MIDNIGHT, true)).toBe('You drew the smallest ticket and won.')
     expect(storyText([], { ...madeBy(me), checkpointHeight: 9 }, MIDNIGHT, false)).toBe('A checkpoint made Moth’s block final.')
     expect(storyText([me, fern], madeBy(me), MIDNIGHT, false)).toBe('Moth drew the smallest ticket and won.')
   })
 
-  it('says which place was yours, where a place means anything', () => {
+  it('mentions the user’s rank only in modes where rank matters', () => {
     const me = { ...ash, mine: true }
     expect(storyText([moth, fern, me], madeBy(moth), MIDNIGHT, true)).toBe('Moth drew the smallest ticket and won; you were third.')
     expect(storyText([moth, fern, me], madeBy(moth), by('midnight', 'firstToQuorum'), true)).toBe('Moth’s block was the first to reach enough voters.')
   })
 
-  it('counts places along the line, however large the ranks are (spacetime, rotations of vision)', () => {
+  it('reports the position in the ranking rather than the raw rank, which can have gaps', () => {
     const me = { ...candidate(9, 'Wren', ''), mine: true }
     expect(storyText([candidate(2, 'Moth', ''), me], madeBy(moth), by('spacetime'), true)).toBe('Moth’s proof came closest to the challenge; you were second.')
   })
 
-  it('tells who sent nothing when a later one in line won', () => {
+  it('names the skipped proposers when a lower-ranked proposer wins', () => {
     expect(storyText([moth, fern, ash], madeBy(ash), MIDNIGHT, false)).toBe('Ash won from behind: Moth and Fern, earlier in line, sent no block in time.')
   })
 
-  it('names two and counts the rest', () => {
+  it('names two skipped proposers and counts the others', () => {
     const last = candidate(3, 'Wren', 'd0000000')
     expect(storyText([moth, fern, ash, last], madeBy(last), MIDNIGHT, false)).toContain('Moth, Fern and 1 more')
   })
 
-  it('does not invent a rival for the only one in line', () => {
+  it('mentions no rival when there was only one candidate', () => {
     expect(storyText([moth], madeBy(moth), MIDNIGHT, false)).toBe('Moth was the only one in line.')
   })
 
-  it('claims nothing about a round that was not seen', () => {
+  it('reports unknown if the winner is not in the known ranking', () => {
     expect(winnerStory([], madeBy(moth))).toEqual({ kind: 'unknown', proposerName: 'Moth' })
     expect(winnerStory([fern], madeBy(moth)).kind).toBe('unknown')
   })
 
-  it('tells each family in its own words', () => {
+  it('uses each family’s own wording', () => {
     const line = [moth, fern]
     const stories = ['chaos', 'midnight', 'spacetime', 'vision'].map(family => [
       storyText(
@@ -85,7 +85,7 @@ describe('why a block won (PROTOCOL R1: who stood before whom, and whose block c
     ])
   })
 
-  it('speaks of tickets while nobody has space to prove, also in spacetime', () => {
+  it('mentions tickets in the spacetime family while no space is registered', () => {
     expect(storyText([moth, fern], madeBy(moth), by('spacetime', 'proofOfSpace'), false)).toBe('Moth drew the smallest ticket and won.')
   })
 })
@@ -93,13 +93,13 @@ describe('why a block won (PROTOCOL R1: who stood before whom, and whose block c
 describe('decidedHead', () => {
   const block = (hash: string, parent: string, status: BlockView['status']) => ({ hash, parent, status }) as BlockView
 
-  it('steps back from a mere proposal to what votes or the clock have settled', () => {
+  it('returns the parent of a head that is only proposed', () => {
     const blocks = [block('a', 'genesis', 'final'), block('b', 'a', 'notarised'), block('c', 'b', 'proposed')]
     expect(decidedHead(blocks, 'c')?.hash).toBe('b')
     expect(decidedHead(blocks, 'b')?.hash).toBe('b')
   })
 
-  it('takes a tentative head as it is: without a quorum there is nothing better', () => {
+  it('returns a tentative head, which is the best block available without a quorum', () => {
     expect(decidedHead([block('a', 'genesis', 'tentative')], 'a')?.hash).toBe('a')
   })
 

@@ -1,25 +1,25 @@
 /**
- * Why a block won, told from the line alone (PROTOCOL R1): who stood before whom, and whose block came. What put them in line is the family's business; its words
- * are chosen by `storyText`.
+ * Works out why a block won, using only the proposer ranking and whose block arrived (R1). How the
+ * ranking came about depends on the family, and `winnerText` supplies that wording.
  */
 import type { BlockView, Candidate } from '../../bridge/views'
 
 export type WinnerStory =
-  /** The first in line won. `line` is everybody by rank. */
+  /** The top-ranked proposer won. `ranking` lists all candidates by rank. */
   | { kind: 'first'; winner: Candidate; line: readonly Candidate[] }
-  /** Nobody else was in line. */
+  /** The winner was the only candidate. */
   | { kind: 'only'; winner: Candidate }
-  /** Somebody further back won, because those before sent no block in time or two. */
+  /**
+   * A lower-ranked proposer won, because those ahead of it sent no block in time or equivocated.
+   */
   | { kind: 'fallback'; winner: Candidate; skipped: Candidate[] }
-  /** The order of that height is not known here (caught up from others). */
+  /** The ranking is unknown, because this node synced the block from its peers. */
   | { kind: 'unknown'; proposerName: string }
 
-/** What is asked about a block that the chain went on with. */
+/** The fields of a winning block that the explanation needs. */
 export type Winner = Pick<BlockView, 'proposer' | 'proposerName' | 'checkpointHeight'>
 
-/**
- * @param candidates everyone in line at the block's height, in any order
- */
+/** @param candidates the proposer ranking at the block's height, in any order */
 export function winnerStory(candidates: readonly Candidate[], block: Winner): WinnerStory {
   const line = [...candidates].sort((a, b) => a.rank - b.rank)
   const place = line.findIndex(c => c.proposer === block.proposer)
@@ -29,7 +29,10 @@ export function winnerStory(candidates: readonly Candidate[], block: Winner): Wi
   return line.length === 1 ? { kind: 'only', winner } : { kind: 'first', winner, line }
 }
 
-/** The block that the chain goes on with at the newest decided height: the head, unless it is merely somebody's proposal. */
+/**
+ * Returns the winning block of the latest decided height: the head or, if the head is only
+ * proposed, its nearest decided ancestor.
+ */
 export function decidedHead(blocks: readonly BlockView[], headHash: string): BlockView | null {
   const byHash = new Map(blocks.map(b => [b.hash, b]))
   let block = byHash.get(headHash)

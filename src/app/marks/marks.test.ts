@@ -5,23 +5,23 @@ import { OUTLINES } from './outlines'
 
 const looksOf = (marks: typeof MARKS) => new Set(marks.map(({ outline, mouth, fill }) => `${outline.name} ${mouth} ${fill}`)).size
 
-describe('marks of a room', () => {
-  it('a class of 32 has 32 outlines, each with a name of its own', () => {
+describe('avatars', () => {
+  it('gives the first 32 nodes distinct outlines with distinct names', () => {
     expect(new Set(OUTLINES.map(({ name }) => name)).size).toBe(32)
     expect(new Set(OUTLINES.map(({ path }) => path)).size).toBe(32)
     expect(new Set(Array.from({ length: 32 }, (_, place) => markAt(place).outline)).size).toBe(32)
   })
 
-  it('neighbours in the order of joining differ in colour, too', () => {
+  it('gives any five consecutive nodes different colours', () => {
     for (let place = 0; place < 32; place++) expect(new Set([0, 1, 2, 3, 4].map(next => markAt(place + next).fill)).size).toBe(5)
   })
 
-  it('five hundred guests have no twins', () => {
+  it('provides 512 distinct avatars', () => {
     expect(MARKS.length).toBe(512)
     expect(looksOf(MARKS)).toBe(512)
   })
 
-  it('every outline stays in its box, and its eyes beside each other', () => {
+  it('keeps each outline’s eyes inside its box and apart from each other', () => {
     for (const { name, eyes } of OUTLINES) {
       const [x, y, apart, radius] = eyes
       expect(apart, name).toBeGreaterThan(radius)
@@ -30,7 +30,7 @@ describe('marks of a room', () => {
     }
   })
 
-  it('a stranger has the same mark everywhere, and one whose key is not known has one, too', () => {
+  it('derives a stable avatar from an unknown key, and uses the first avatar for an invalid key', () => {
     const key = fakeHash(7)
     expect(markOfStranger(key)).toBe(markOfStranger(key))
     expect(looksOf(Array.from({ length: 64 }, (_, i) => markOfStranger(fakeHash(i))))).toBeGreaterThan(50)

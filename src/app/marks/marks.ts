@@ -1,21 +1,22 @@
 /**
- * The mark of a node: an outline in a colour, by which people find each other. A room gives its marks away in the order of joining, so that a class of thirty has no twins.
- * Outline and name identify; the colour only helps.
+ * Node avatars: coloured outlines that help users recognise each other. A room assigns avatars in
+ * join order, so a class of thirty has no duplicates. The outline and the name identify a node, and
+ * the colour is only an additional cue.
  */
 import type { Hex } from '../../bridge/views'
 import { OUTLINES } from './outlines'
 import type { Outline } from './outlines'
 
 interface Hue {
-  /** The same in both themes: a yellow star stays yellow. */
+  /** The fill colour, which is the same in the light and dark themes. */
   fill: string
-  /** For lines on a light ground, where some fills can hardly be seen. */
+  /** A darker shade for lines on a light background, where some fill colours are barely visible. */
   deep: string
 }
 
 export interface Mark extends Hue {
   outline: Outline
-  /** The second time around an outline has its mouth open. */
+  /** Whether the mouth is open. This distinguishes the second use of an outline from the first. */
   mouth: boolean
 }
 
@@ -30,20 +31,21 @@ const HUES: readonly Hue[] = [
   { fill: '#eabb6b', deep: '#94661a' }
 ]
 
-/** Every outline in every colour, with its mouth closed and open. */
+/** Every outline in every colour, with the mouth closed and open. */
 export const MARKS: readonly Mark[] = HUES.flatMap((_, turn) =>
   [false, true].flatMap(mouth => OUTLINES.map((outline, i): Mark => ({ outline, mouth, ...HUES[(i + 3 * turn + Number(mouth)) % HUES.length]! })))
 )
 
-/** @param place in the order of joining, from 0 */
+/** @param joinIndex the node's zero-based position in the room's join order */
 export const markAt = (place: number): Mark => MARKS[place % MARKS.length]!
 
 /**
- * Who is not known in this room has a mark all the same, the same one everywhere.
- * @param publicKey lower-case hex of an Ed25519 key; anything else is a stranger
+ * Derives an avatar from the public key of a node that is unknown in this room, so that it looks
+ * the same on every device.
+ * @param publicKey an Ed25519 key in lower-case hex; a value that is not hex gets the first avatar
  */
 export function markOfStranger(publicKey: Hex): Mark {
-  // An Ed25519 key ends in bits that are as good as random.
+  // The last bits of an Ed25519 public key are effectively random.
   const tail = Number.parseInt(publicKey.slice(-8), 16)
   return markAt(Number.isNaN(tail) ? 0 : tail)
 }

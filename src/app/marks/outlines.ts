@@ -1,14 +1,20 @@
-/** The outlines that nodes wear: each can be told from all others at 16 pixels, and called by its name across a room. */
+/**
+ * The avatar outlines. Each is distinguishable from the others at 16 pixels and has a name that is
+ * easy to call out in a classroom.
+ */
 
 export interface Outline {
   name: string
-  /** SVG path in a box of 24 × 24, filled by the even-odd rule. */
+  /** An SVG path in a 24 × 24 box, filled with the even-odd rule. */
   path: string
-  /** Middle between the eyes, how far each is from it, and its radius. */
+  /** The midpoint between the eyes, each eye's distance from it, and the eye radius. */
   eyes: readonly [x: number, y: number, apart: number, radius: number]
 }
 
-/** In the order in which they are given away: whoever opens a room wears the house, and those that differ most come next. */
+/**
+ * The outlines in assignment order. The room's founder gets the house, and the most distinctive
+ * shapes follow.
+ */
 export const OUTLINES: readonly Outline[] = [
   { name: 'house', path: 'M12 2.2 22 11H19.4V21.4H4.6V11H2Z', eyes: [12, 13.4, 3, 2.1] },
   { name: 'star', path: 'M12 2.2 14.9 8.8 22.1 9.5 16.8 14.3 18.2 21.4 12 17.8 5.8 21.4 7.2 14.3 1.9 9.5 9.1 8.8Z', eyes: [12, 12.4, 2.3, 1.8] },

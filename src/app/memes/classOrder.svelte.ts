@@ -1,4 +1,7 @@
-/** What a teacher has asked of the whole class: memes that nobody shows, and whether new ones have to wait. */
+/**
+ * The teacher's moderation settings for the whole class: which memes are hidden, and whether
+ * publishing is turned off.
+ */
 class ClassOrder {
   hidden = $state.raw<readonly string[]>([])
   studioLocked = $state(false)

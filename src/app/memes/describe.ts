@@ -1,4 +1,4 @@
-/** A meme in words: for those who do not see it, and for lists. */
+/** Describes memes and their layers in text, for screen readers and for the layer list. */
 import type { MemeContentView, MemeLayer } from '../../bridge/memes'
 import { memeText } from '../i18n/memes'
 import { PALETTE } from './art/shapes'

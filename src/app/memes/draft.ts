@@ -1,4 +1,7 @@
-/** The draft that survives a reload. What is read back is checked field by field: older builds and curious people write other things there. */
+/**
+ * Saves the studio's draft so that it survives a reload. Every field is validated on load, because
+ * an older build or the user may have stored something else under the same key.
+ */
 import type { MemeLayer, MemePicture, TextStyle } from '../../bridge/memes'
 import { recall, remember, whenWritten } from '../state/remembered'
 import { LAYERS_MAX } from './edit'
@@ -13,7 +16,7 @@ export interface Draft {
   caption: string
   tags: string[]
   targets: string[]
-  /** The meme that this one is made from. */
+  /** The ID of the meme that this draft remixes, or null if it is an original. */
   parent: string | null
 }
 
@@ -44,7 +47,7 @@ function isPicture(value: unknown): value is MemePicture {
   )
 }
 
-/** @returns null where there is none, or it is no draft */
+/** Returns the saved draft, or null if there is none or it is malformed. */
 export function readDraft(storage: Storage | null): Draft | null {
   const raw = recall(storage, STORAGE_KEY) as Partial<Draft> | null
   if (raw === null || !isPicture(raw.picture) || !(raw.kind === 'picture' || raw.kind === 'text' || raw.kind === 'ascii')) return null
@@ -52,7 +55,7 @@ export function readDraft(storage: Storage | null): Draft | null {
   return raw.parent === null || isText(raw.parent) ? (raw as Draft) : null
 }
 
-/** @returns ends it */
+/** Calls `listener` when another tab saves a draft. Returns a function that unsubscribes. */
 export const whenDraftKept = (then: () => void): (() => void) => whenWritten(STORAGE_KEY, then)
 
 export function keepDraft(storage: Storage | null, draft: Draft): void {

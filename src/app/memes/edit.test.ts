@@ -13,20 +13,20 @@ import { pointsOf, STEP, UNITS } from './painter'
 const EMPTY: MemePicture = { template: 0, ground: 1, layers: [] }
 const sticker = (x: number): MemePicture['layers'][number] => ({ kind: 'sticker', x, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 })
 
-describe('D-04: the studio and the recipe agree', () => {
-  it('about every bound', () => {
+describe('studio limits and artwork', () => {
+  it('uses the same limits as the recipe encoding', () => {
     expect({ UNITS, STEP, LAYERS_MAX, colours: PALETTE.length }).toEqual({ UNITS: CANVAS, STEP: STROKE_STEP, LAYERS_MAX: MAX_LAYERS, colours: PALETTE_SIZE })
     expect(SIZES).toEqual({ text: LAYER_SIZES[LAYER_TEXT], sticker: LAYER_SIZES[LAYER_STICKER], stroke: LAYER_SIZES[LAYER_STROKE] })
   })
 
-  it('there are at least eight templates and twelve stickers, each number once', () => {
+  it('offers at least eight templates and twelve stickers, all with unique IDs', () => {
     expect(TEMPLATES.length).toBeGreaterThanOrEqual(8)
     expect(STICKERS.length).toBeGreaterThanOrEqual(12)
     expect(new Set(TEMPLATES.map(({ id }) => id)).size).toBe(TEMPLATES.length)
     expect(new Set(STICKERS.map(({ id }) => id)).size).toBe(STICKERS.length)
   })
 
-  it('every hint of a template is a text that the chain takes, at a place and size that it takes', () => {
+  it('gives every template placeholder a text and size that the chain accepts', () => {
     for (const { id, slots } of TEMPLATES)
       for (const slot of slots) {
         expect(textFault(slot.hint, LAYER_TEXT_RULE), `${id}: ${slot.hint}`).toBeNull()
@@ -36,8 +36,8 @@ describe('D-04: the studio and the recipe agree', () => {
   })
 })
 
-describe('edits', () => {
-  it('keep every layer within what a recipe holds, whatever is asked', () => {
+describe('picture edits', () => {
+  it('clamps any change to a layer to the values that a recipe can hold', () => {
     const wild = fc.double({ min: -1e6, max: 1e6, noNaN: true })
     fc.assert(
       fc.property(wild, wild, wild, wild, (x, y, size, turn) => {
@@ -53,13 +53,13 @@ describe('edits', () => {
     )
   })
 
-  it('stop at the last layer', () => {
+  it('adds no layers beyond the limit', () => {
     let picture = EMPTY
     for (let i = 0; i < MAX_LAYERS + 3; i++) picture = addLayer(picture, sticker(i))
     expect(picture.layers).toHaveLength(MAX_LAYERS)
   })
 
-  it('change the order by one, and not beyond the ends', () => {
+  it('moves a layer by one position, but not past either end', () => {
     const picture = [1, 2, 3].reduce((all, x) => addLayer(all, sticker(x)), EMPTY)
     const order = (of: MemePicture) => of.layers.map(({ x }) => x)
     expect(order(reorderLayer(picture, 0, 1))).toEqual([2, 1, 3])
@@ -67,7 +67,7 @@ describe('edits', () => {
     expect(reorderLayer(picture, 0, -1)).toBe(picture)
   })
 
-  it('a new scene takes the untouched lines of the old one away, and nothing that somebody made', () => {
+  it('removes only the unedited placeholders when the template changes', () => {
     const [first, second] = [templateOf(1)!, templateOf(3)!]
     const begun = addLayer(applyTemplate(EMPTY, first, null), sticker(7))
     expect(begun.layers).toHaveLength(first.slots.length + 1)
@@ -78,10 +78,10 @@ describe('edits', () => {
   })
 })
 
-describe('a line by hand', () => {
+describe('freehand strokes', () => {
   const point = fc.tuple(fc.double({ min: -400, max: 1400, noNaN: true }), fc.double({ min: -400, max: 1400, noNaN: true }))
 
-  it('ends where the hand ended, to a step, in signed bytes and within one layer', () => {
+  it('encodes a line as signed bytes that fit in one layer and end within one grid step of its last point', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 40 }), points => {
         const stroke = strokeOf(points, 20, 3)!
@@ -98,7 +98,7 @@ describe('a line by hand', () => {
     )
   })
 
-  it('costs tens of bytes: a straight line of a thousand points is one step or two', () => {
+  it('reduces a straight line of a thousand points to at most two segments', () => {
     const points = Array.from({ length: 1000 }, (_, i) => [100 + i * 0.4, 200 + i * 0.2] as const)
     expect(strokeOf(points, 20, 3)!.steps.length).toBeLessThanOrEqual(4)
   })

@@ -1,17 +1,26 @@
-/** Changes to a draft, as pure functions: everything is whole numbers within what a recipe can hold, so that what is drawn is what is encoded. */
+/**
+ * Pure functions that edit a meme's picture. They round and clamp every value to what a recipe (the
+ * encoded form of a picture) can hold, so the studio shows exactly what will be published.
+ */
 import type { MemeLayer, MemePicture } from '../../bridge/memes'
 import type { Template } from './art/templates'
 import { STEP, UNITS } from './painter'
 
-/** MAX_LAYERS of core/limits.ts. */
+/** The most layers in a picture. Must match `MAX_LAYERS` in core/limits.ts. */
 export const LAYERS_MAX = 24
-/** A centre may lie this far outside the canvas. */
+/** How far a layer's centre may be outside the canvas, in canvas units. */
 const OUTSIDE = 500
-/** LAYER_SIZES of core/memes/recipe.ts. */
+/**
+ * The minimum and maximum size of each kind of layer. Must match `LAYER_SIZES` in
+ * core/memes/recipe.ts.
+ */
 export const SIZES = { text: [24, 400], sticker: [40, 1000], stroke: [4, 120] } as const satisfies Record<MemeLayer['kind'], readonly [number, number]>
-/** Points of one stroke: MAX_LAYER_BYTES is two bytes each. */
+/**
+ * The most points in one stroke. Each takes two bytes, and together they must fit in
+ * `MAX_LAYER_BYTES`.
+ */
 const STROKE_POINTS = 511
-/** Longest step of a stroke, in steps: a signed byte. */
+/** The longest segment of a stroke along one axis, in grid steps. It must fit in a signed byte. */
 const LONGEST_STEP = 127
 
 const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, Math.round(value)))
@@ -26,7 +35,10 @@ export type LayerChange = Partial<{
   style: Extract<MemeLayer, { kind: 'text' }>['style']
 }>
 
-/** Lines are neither turned nor, as a whole, resized: their width changes. */
+/**
+ * Applies `change` to a layer and clamps the result. A stroke cannot be rotated or scaled, so its
+ * `size` is the line width.
+ */
 export function changeLayer(picture: MemePicture, index: number, change: LayerChange): MemePicture {
   const layer = picture.layers[index]
   if (!layer) return picture
@@ -47,7 +59,10 @@ export function removeLayer(picture: MemePicture, index: number): MemePicture {
   return { ...picture, layers: picture.layers.filter((_, i) => i !== index) }
 }
 
-/** @param by +1 towards the viewer */
+/**
+ * Moves a layer one position in the stacking order.
+ * @param direction 1 moves it towards the front, and -1 towards the back.
+ */
 export function reorderLayer(picture: MemePicture, index: number, by: 1 | -1): MemePicture {
   const to = index + by
   const moved = picture.layers[index]
@@ -55,7 +70,11 @@ export function reorderLayer(picture: MemePicture, index: number, by: 1 | -1): M
   return { ...picture, layers: picture.layers.toSpliced(index, 1).toSpliced(to, 0, moved) }
 }
 
-/** The scene with its lines of text; what was added by hand stays, texts of the old scene that nobody has touched go. */
+/**
+ * Switches the picture to another template. Removes the previous template's unedited placeholder
+ * texts and keeps every other layer. The new template's placeholders are added only if no text
+ * layer remains.
+ */
 export function applyTemplate(picture: MemePicture, template: Template | null, before: Template | null): MemePicture {
   const untouched = new Set((before?.slots ?? []).map(slot => `${slot.x}/${slot.y}/${slot.hint}`))
   const kept = picture.layers.filter(layer => !(layer.kind === 'text' && untouched.has(`${layer.x}/${layer.y}/${layer.text}`)))
@@ -66,8 +85,11 @@ export function applyTemplate(picture: MemePicture, template: Template | null, b
 }
 
 /**
- * A hand's line as steps. Points closer than a step vanish, long ones are split; what bends less than a step in between is left out, so that a line costs tens of bytes.
- * @param points canvas units @returns null for a line without length
+ * Converts a freehand line into a stroke layer of relative moves on a grid. Points that deviate
+ * from a straight line by no more than one grid step are dropped, so a typical stroke takes only
+ * tens of bytes. Moves that do not fit in a byte are split.
+ * @param points The pointer positions, in canvas units.
+ * @returns Null if `points` is empty. A single point becomes a dot.
  */
 export function strokeOf(points: readonly (readonly [number, number])[], size: number, colour: number): Extract<MemeLayer, { kind: 'stroke' }> | null {
   const first = points[0]
@@ -91,7 +113,9 @@ export function strokeOf(points: readonly (readonly [number, number])[], size: n
   return { kind: 'stroke', x, y, size: clamp(size, ...SIZES.stroke), turn: 0, colour, steps: steps.slice(0, 2 * STROKE_POINTS) }
 }
 
-/** Ramer–Douglas–Peucker with a tolerance of one step. */
+/**
+ * Simplifies a path with the Ramer–Douglas–Peucker algorithm, using a tolerance of one grid step.
+ */
 function simplified(points: readonly (readonly [number, number])[]): (readonly [number, number])[] {
   if (points.length < 3) return [...points]
   const keep = new Set([0, points.length - 1])

@@ -1,6 +1,7 @@
 /**
- * What this person does not want to see. Theirs alone: the chain keeps everything. A list can be handed on as text, by a teacher to a class or by a pupil to the teacher: who takes it hides the
- * same, on this device.
+ * Tracks the memes that the user has hidden and the creators that the user has muted. Hiding
+ * affects only this device and removes nothing from the chain. The list can be shared as text, for
+ * example between a teacher and a class.
  */
 import type { Result } from '../../bridge/api'
 import { pastedJson } from '../../core/pasted'
@@ -8,11 +9,17 @@ import { recall, remember, whenWritten } from '../state/remembered'
 import { classOrder } from './classOrder.svelte'
 
 const STORAGE_KEY = 'quorumble.hidden-memes'
-/** Of each; the oldest choice is forgotten. */
+/**
+ * The most memes, and separately the most creators, in the list. The oldest entries are dropped
+ * first.
+ */
 const KEPT = 500
-/** What a list says of itself. */
+/** Identifies the format of an exported list. */
 const FORMAT = 'quorumble-hide-list-1'
-/** Longest list that is read, characters: two times 500 keys of 64 digits, and their marks. */
+/**
+ * The longest list that is parsed. It allows for 500 memes and 500 creators of 64 hex digits each,
+ * plus JSON punctuation.
+ */
 const MAX_LIST_TEXT = 80_000
 const KEY = /^[0-9a-f]{64}$/
 
@@ -40,7 +47,7 @@ export class Hidden {
     this.#read()
   }
 
-  /** Hides what is hidden in other tabs. @returns ends it */
+  /** Reloads the list whenever another tab changes it. Returns a function that unsubscribes. */
   readonly follow = (): (() => void) => whenWritten(STORAGE_KEY, () => this.#read())
 
   #read(): void {
@@ -65,7 +72,11 @@ export class Hidden {
     return JSON.stringify({ format: FORMAT, memes: this.memes, creators: this.creators })
   }
 
-  /** Hides what somebody else's list names, beside what is hidden already. @returns how many memes and makers are new; `bad-list` for anything else */
+  /**
+   * Adds the entries of a shared list to those that are already hidden.
+   * @returns The number of memes and creators added, or a `bad-list` error if `text` is not a valid
+   *   list.
+   */
   take(text: string): Result<number> {
     const list = readList(text)
     if (list === null) return { ok: false, code: 'bad-list', message: 'This is no hide-list. Paste the whole text, as it was copied.' }

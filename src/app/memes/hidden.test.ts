@@ -3,8 +3,8 @@ import { Hidden } from './hidden.svelte'
 
 const key = (digit: string): string => digit.repeat(64)
 
-describe('F-37: a list of what is hidden', () => {
-  it('handed on hides the same elsewhere, beside what was hidden there', () => {
+describe('sharing a list of hidden memes', () => {
+  it('adds the entries of an imported list to those already hidden', () => {
     const [teacher, pupil] = [new Hidden(null), new Hidden(null)]
     teacher.hide(key('a'))
     teacher.mute(key('b'))
@@ -24,7 +24,7 @@ describe('F-37: a list of what is hidden', () => {
     ['null', 'null'],
     ['names that are no keys', JSON.stringify({ format: 'quorumble-hide-list-1', memes: ['<img src=x>'], creators: [] })],
     ['more than anybody hides', JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })]
-  ])('%s changes nothing', (_, text) => {
+  ])('rejects %s and leaves the current list unchanged', (_, text) => {
     const hidden = new Hidden(null)
     hidden.hide(key('a'))
     expect(hidden.take(text)).toMatchObject({ ok: false, code: 'bad-list' })

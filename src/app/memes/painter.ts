@@ -11,15 +11,18 @@ import { MONO, SANS } from './font'
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D
 
-/** Side of the canvas in the units of a recipe: CANVAS of core/memes/recipe.ts. */
+/** The side length of the canvas in recipe units. Must match `CANVAS` in core/memes/recipe.ts. */
 export const UNITS = 1000
-/** Units of one step of a stroke: STROKE_STEP of core/memes/recipe.ts. */
+/**
+ * The spacing of the grid on which strokes are drawn. Must match `STROKE_STEP` in
+ * core/memes/recipe.ts.
+ */
 export const STEP = 4
-/** Stickers are drawn on a square of this. */
+/** The side length of the square in which stickers are defined. */
 const STICKER_UNITS = 100
 const MARGIN = 30
 const LINE_HEIGHT = 1.12
-/** Lines of one text after wrapping; more would leave the canvas anyway. */
+/** The most lines drawn for one text after wrapping. Further lines would not fit on the canvas. */
 const LINES_MAX = 12
 
 const fonts: Record<TextLayer['style'], (size: number) => string> = {
@@ -31,7 +34,10 @@ const fonts: Record<TextLayer['style'], (size: number) => string> = {
 
 type TextLayer = Extract<MemeLayer, { kind: 'text' }>
 
-/** Paths are parsed once: the same few hundred are drawn over and over. They live as long as the art does. */
+/**
+ * Caches parsed paths, because the same few hundred are drawn repeatedly. The fixed set of
+ * templates and stickers bounds its size.
+ */
 const paths = new Map<string, Path2D>()
 
 function pathOf(d: string): Path2D {
@@ -60,7 +66,7 @@ function paintShapes(context: Context, shapes: readonly Shape[], tint: number): 
   context.globalAlpha = 1
 }
 
-/** Breaks at blanks, and inside a word only where it has a line to itself and still does not fit. */
+/** Wraps text at spaces. A word that is wider than `width` is not broken and gets its own line. */
 function wrap(context: Context, text: string, width: number): string[] {
   const lines: string[] = []
   for (const paragraph of text.split('\n')) {
@@ -78,7 +84,10 @@ function wrap(context: Context, text: string, width: number): string[] {
   return lines.slice(0, LINES_MAX)
 }
 
-/** Room for a text that is centred here: it may not leave the canvas. */
+/**
+ * Returns the width that a text centred at `x` can use without leaving the canvas, but at least 200
+ * units.
+ */
 const roomAt = (x: number): number => Math.max(200, 2 * Math.min(Math.max(0, x), UNITS - Math.min(UNITS, x)) - 2 * MARGIN)
 
 function textLayout(context: Context, layer: TextLayer): { lines: string[]; width: number; height: number; room: number } {
@@ -112,13 +121,16 @@ function paintText(context: Context, layer: TextLayer): void {
   })
 }
 
-/** Ink on light colours, paper on dark ones. */
+/**
+ * Returns a palette colour that is legible on `colour`: `INK` on light colours and `PAPER` on dark
+ * ones.
+ */
 export function contrastOf(colour: number): number {
   const [r, g, b] = [1, 3, 5].map(at => parseInt(colourOf(colour).slice(at, at + 2), 16)) as [number, number, number]
   return r * 299 + g * 587 + b * 114 > 140_000 ? INK : PAPER
 }
 
-/** Points of a stroke relative to its first one, units. */
+/** Returns a stroke's points in canvas units, relative to its first point. */
 export function pointsOf(steps: readonly number[]): [number, number][] {
   const points: [number, number][] = [[0, 0]]
   let [x, y] = [0, 0]
@@ -138,7 +150,8 @@ function paintStroke(context: Context, layer: Extract<MemeLayer, { kind: 'stroke
   context.lineJoin = 'round'
   context.beginPath()
   context.moveTo(0, 0)
-  // Through the middles of neighbours, with the points as handles: a hand's line, not a polygon.
+  // Smooth the line with curves that run between the segments' midpoints and use the recorded
+  // points as control points.
   for (let i = 1; i < points.length - 1; i++) {
     const [[x, y], [nextX, nextY]] = [points[i]!, points[i + 1]!]
     context.quadraticCurveTo(x, y, (x + nextX) / 2, (y + nextY) / 2)
@@ -177,7 +190,7 @@ function paintPicture(context: Context, picture: MemePicture): void {
   for (const layer of picture.layers) paintLayer(context, layer)
 }
 
-/** As large as it fits. */
+/** Paints a text or ASCII meme in the largest font size that fits. */
 function paintPlain(context: Context, format: 'text' | 'ascii', text: string): void {
   context.fillStyle = colourOf(format === 'ascii' ? 2 : 15)
   context.fillRect(0, 0, UNITS, UNITS)
@@ -196,7 +209,11 @@ function paintPlain(context: Context, format: 'text' | 'ascii', text: string): v
   }
 }
 
-/** @param side of the canvas in its own pixels @param backdrop a picture of this device, in place of the template */
+/**
+ * Paints a whole meme.
+ * @param side The side length of the canvas, in pixels.
+ * @param backdrop A picture from the user's device that replaces the template.
+ */
 export function paintMeme(context: Context, content: MemeContentView, side: number, backdrop: CanvasImageSource | null = null): void {
   context.save()
   context.setTransform(side / UNITS, 0, 0, side / UNITS, 0, 0)
@@ -212,7 +229,7 @@ export function paintMeme(context: Context, content: MemeContentView, side: numb
   context.restore()
 }
 
-/** One more layer on a canvas that is painted already. */
+/** Paints one more layer on top of an already painted canvas. */
 export function paintOver(context: Context, layer: MemeLayer, side: number): void {
   context.save()
   context.setTransform(side / UNITS, 0, 0, side / UNITS, 0, 0)
@@ -220,7 +237,10 @@ export function paintOver(context: Context, layer: MemeLayer, side: number): voi
   context.restore()
 }
 
-/** Half width and height of what a layer covers before it is turned, and the centre of that, units. */
+/**
+ * Returns a layer's bounding box before rotation, as its centre, half-width and half-height in
+ * canvas units.
+ */
 export function extentOf(context: Context, layer: MemeLayer): { x: number; y: number; w: number; h: number } {
   if (layer.kind === 'sticker') return { x: layer.x, y: layer.y, w: layer.size / 2, h: layer.size / 2 }
   if (layer.kind === 'text') {
@@ -234,14 +254,14 @@ export function extentOf(context: Context, layer: MemeLayer): { x: number; y: nu
   return { x: layer.x + (left + right) / 2, y: layer.y + (top + bottom) / 2, w: (right - left) / 2 + half, h: (bottom - top) / 2 + half }
 }
 
-/** The topmost layer under this point, −1 for none. */
+/** Returns the index of the topmost layer at the given point, or -1 if there is none. */
 export function layerAt(context: Context, layers: readonly MemeLayer[], x: number, y: number): number {
   return layers.findLastIndex(layer => {
     const extent = extentOf(context, layer)
     const angle = (-layer.turn * Math.PI) / 180
     const [dx, dy] = [x - extent.x, y - extent.y]
     const [u, v] = [dx * Math.cos(angle) - dy * Math.sin(angle), dx * Math.sin(angle) + dy * Math.cos(angle)]
-    // A finger is not a needle.
+    // Enlarge the hit area of small layers so that a finger can select them.
     return Math.abs(u) <= Math.max(extent.w, 36) && Math.abs(v) <= Math.max(extent.h, 36)
   })
 }

@@ -20,7 +20,7 @@ const webpLossless = (w: number, h: number) => {
 }
 const webpLossy = (w: number, h: number) => bytesOf('RIFF', u32(0), 'WEBPVP8 ', u32(10), [0, 0, 0, 0x9d, 0x01, 0x2a], le16(w), le16(h))
 
-describe('F-37, TESTING "hostile memes": a picture is judged by its header, before anything decodes it', () => {
+describe('checking a picture file’s header before decoding', () => {
   it.each([
     ['png', png],
     ['gif', gif],
@@ -28,7 +28,7 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     ['webp', webpX],
     ['webp', webpLossless],
     ['webp', webpLossy]
-  ] as const)('%s: its size is read', (type, make) => {
+  ] as const)('reads the dimensions of a %s file', (type, make) => {
     expect(pictureSize(make(640, 480))).toEqual({ type, width: 640, height: 480 })
     expect(pictureFault(1000, make(640, 480))).toBeNull()
   })
@@ -43,7 +43,7 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     ['a PNG as large as a photograph', png(8000, 6000)],
     ['a ribbon', png(20_000, 1)],
     ['a PNG that lies by wrapping around', png(0xffff_ffff, 0xffff_ffff)]
-  ])('20,000² is refused: %s', (_, head) => expect(pictureFault(1000, head)).toBe('too-many-pixels'))
+  ])('rejects a picture with too many pixels: %s', (_, head) => expect(pictureFault(1000, head)).toBe('too-many-pixels'))
 
   it.each([
     ['an SVG', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"></svg>')],
@@ -55,7 +55,7 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     ['a picture without width', png(0, 10)],
     ['a JPEG without a size', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
     ['a JPEG whose segment has no length', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
-  ])('%s is not opened', (_, head) => expect(pictureFault(1000, head)).toBe('not-a-picture'))
+  ])('rejects %s as not a picture', (_, head) => expect(pictureFault(1000, head)).toBe('not-a-picture'))
 
   it.each([
     [5712, 4284],
@@ -69,10 +69,10 @@ describe('F-37, TESTING "hostile memes": a picture is judged by its header, befo
     expect(await openPicture(offline)).toBe('cannot-decode')
   })
 
-  it('a large file is not even read', () => expect(pictureFault(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
+  it('rejects a file that exceeds the size limit', () => expect(pictureFault(FILE_BYTES_MAX + 1, png(10, 10))).toBe('too-large-file'))
 })
 
-it('a drawing without a ground gets one on which it can be seen', () => {
+it('chooses a background on which a transparent drawing is visible', () => {
   const [black, white, nothing] = [
     [0, 0, 0, 255],
     [255, 255, 255, 255],

@@ -1,20 +1,30 @@
 /**
- * A picture file from the person's own device. Its header is read before anything decodes it, so that a picture of 20,000² or a bomb is refused by what it says of itself; what is no PNG,
- * JPEG, WebP or GIF (SVG and HTML above all) is not opened at all. What passes is drawn anew: no metadata, no original bytes.
+ * Opens a picture file from the user's device.
+ *
+ * The header is checked before anything is decoded, so a decompression bomb or a picture of 20,000
+ * × 20,000 pixels is rejected by its declared size. Only PNG, JPEG, WebP and GIF are accepted,
+ * which excludes SVG and HTML. An accepted picture is re-encoded, so none of its metadata or
+ * original bytes remain.
  */
 
-/** Larger files are not read: a 48-megapixel photograph is about half of this. */
+/** The largest file that is read. A 48-megapixel photograph is about half this size. */
 export const FILE_BYTES_MAX = 32 * 1024 * 1024
-/** Pixels that the decoder may be asked for: 64 MB of memory. */
+/** The most pixels that are decoded, which limits the bitmap to 64 MB of memory. */
 const PIXELS_MAX = 16_000_000
-/** Pixels of a JPEG: phone cameras produce up to 64 megapixels, and the decoded picture is released at once. */
+/**
+ * The higher pixel limit for JPEGs. Phone cameras produce up to 64 megapixels, and the decoded
+ * bitmap is released immediately.
+ */
 const JPEG_PIXELS_MAX = 65_000_000
-/** Pixels on a side: enough for a panorama. */
+/** The longest side in pixels, which is enough for a panorama. */
 const SIDE_MAX = 16_384
-/** What is left of it: bytes, and pixels on a side. */
+/** Limits for the re-encoded picture: its size in bytes and its side length in pixels. */
 const ENCODED_BYTES_MAX = 100 * 1024
 const ENCODED_SIDE = 1024
-/** Bytes that are searched for the size of a JPEG: its thumbnail and colour profile come before it. */
+/**
+ * How much of a file is searched for its dimensions. In a JPEG, they follow the thumbnail and the
+ * colour profile.
+ */
 const HEADER_BYTES = 512 * 1024
 const QUALITIES = [0.9, 0.8, 0.65, 0.5, 0.35] as const
 const SIDES = [ENCODED_SIDE, 768, 512] as const
@@ -29,7 +39,10 @@ export interface PictureSize {
 
 const ascii = (bytes: Uint8Array, at: number, length: number): string => String.fromCharCode(...bytes.subarray(at, at + length))
 
-/** A segment says its length; those that hold the size are C0 … CF without C4, C8, CC (ITU T.81, table B.1). */
+/**
+ * Finds a JPEG's dimensions by skipping from segment to segment. They are in the first segment with
+ * a marker from C0 to CF, except C4, C8 and CC (ITU T.81, table B.1).
+ */
 function jpegSize(bytes: Uint8Array, view: DataView): PictureSize | null {
   for (let at = 2; at + 9 < bytes.length;) {
     if (bytes[at] !== 0xff) return null
@@ -57,7 +70,10 @@ function webpSize(bytes: Uint8Array, view: DataView): PictureSize | null {
   return kind === 'VP8 ' ? { type: 'webp', width: view.getUint16(26, true) & 0x3fff, height: view.getUint16(28, true) & 0x3fff } : null
 }
 
-/** What the file says it is, from its first bytes; null: none of the four kinds, or cut short. */
+/**
+ * Reads a picture's type and dimensions from its first bytes. Returns null if the format is
+ * unsupported or the header is truncated.
+ */
 export function pictureSize(bytes: Uint8Array): PictureSize | null {
   if (bytes.length < 30) return null
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
@@ -69,7 +85,12 @@ export function pictureSize(bytes: Uint8Array): PictureSize | null {
   return null
 }
 
-/** @param fileBytes length of the whole file @param head its first bytes @returns what speaks against opening it, or null */
+/**
+ * Checks whether a file is safe to decode.
+ * @param fileBytes The length of the whole file.
+ * @param head The first bytes of the file.
+ * @returns The reason for rejecting the file, or null if it can be opened.
+ */
 export function pictureFault(fileBytes: number, head: Uint8Array): PictureFault | null {
   if (fileBytes > FILE_BYTES_MAX) return 'too-large-file'
   const size = pictureSize(head)
@@ -83,9 +104,13 @@ export interface OwnPicture {
   bytes: number
 }
 
-/** A square from its middle, re-encoded until it fits. */
+/**
+ * Crops a picture to its central square and re-encodes it at decreasing quality and size until it
+ * fits the byte limit.
+ */
 export async function openPicture(file: Blob): Promise<OwnPicture | PictureFault> {
-  // Reading, decoding and drawing can each fail: a cloud file may be offline, or memory may run out.
+  // Reading, decoding and drawing can each fail: a cloud file may be offline, or memory may run
+  // out.
   return decodeAndShrink(file).catch(() => 'cannot-decode')
 }
 
@@ -102,17 +127,24 @@ async function decodeAndShrink(file: Blob): Promise<OwnPicture | PictureFault> {
 }
 
 const [LIGHT_GROUND, DARK_GROUND] = ['#ffffff', '#16181f']
-/** Pixels on a side of the sample that a ground is chosen by: outlines are still there. */
+/**
+ * The side length of the sample used to choose a background, in pixels. It is large enough to
+ * preserve outlines.
+ */
 const SAMPLE_SIDE = 64
-/** Mean lightness, of 255, from which on a drawing would be lost on white. */
+/** The mean lightness (0 to 255) above which a drawing would be hard to see on white. */
 const LIGHT_DRAWING = 200
 
-/** JPEG has no transparency and makes it black. @param pixels red, green, blue, alpha @returns a ground on which what is drawn can be seen */
+/**
+ * Chooses a background on which a partly transparent picture stays visible. JPEG has no
+ * transparency and would turn those areas black.
+ * @param pixels The picture's RGBA values.
+ */
 export function groundFor(pixels: ArrayLike<number>): string {
   let [light, drawn] = [0, 0]
   for (let i = 0; i < pixels.length; i += 4) {
     const alpha = pixels[i + 3]!
-    // Green looks brightest, blue darkest (ITU-R BT.601).
+    // Weight the channels by perceived brightness (ITU-R BT.601).
     light += alpha * (0.299 * pixels[i]! + 0.587 * pixels[i + 1]! + 0.114 * pixels[i + 2]!)
     drawn += alpha
   }

@@ -1,4 +1,7 @@
-/** The studio's state: one draft, what is selected in it, and a way back. Components read it and call its methods. */
+/**
+ * The state of the meme studio: the draft, the selected layer and the undo history. The studio's
+ * components read it and call its methods.
+ */
 import type { MemeContentView, MemeDraft, MemeLayer, MemePicture } from '../../bridge/memes'
 import { memeText } from '../i18n/memes'
 import { STICKERS, stickerOf } from './art/stickers'
@@ -9,13 +12,15 @@ import type { Draft, MemeKind } from './draft'
 import { addLayer, applyTemplate, changeLayer, LAYERS_MAX, removeLayer, reorderLayer } from './edit'
 import type { LayerChange } from './edit'
 
-/** Steps back: an afternoon of nudging. */
+/** The most undo steps retained. This bounds memory and is enough for a long editing session. */
 const UNDO_STEPS = 200
-/** A draft is written when the hand has rested so long. */
+/** The draft is saved once the user has made no change for this long. */
 const AUTOSAVE_MS = 400
 export const TAGS_MAX = 4
 
-/** The gesture of another tab: many in a row are one step back. */
+/**
+ * The gesture name for changes from another tab, so that consecutive ones form a single undo step.
+ */
 const ELSEWHERE = 'elsewhere'
 
 const EMPTY: MemePicture = { template: 0, ground: PAPER, layers: [] }
@@ -36,16 +41,19 @@ function firstDraft(): Draft {
 
 export class Studio {
   draft = $state.raw<Draft>(firstDraft())
-  /** Index of the layer that is worked on, −1 for none. */
+  /** The index of the selected layer, or -1 if none is selected. */
   selected = $state(-1)
-  /** The hand draws instead of moving things. */
+  /** Whether the pointer draws strokes instead of moving layers. */
   drawing = $state(false)
   pen = $state.raw({ size: 18, colour: 12 })
-  /** A picture of this device in place of the scene; never published. */
+  /** A picture from the user's device that replaces the template. It is never published. */
   backdrop = $state.raw<{ bitmap: ImageBitmap; bytes: number } | null>(null)
   #past = $state.raw<readonly Draft[]>([])
   #future = $state.raw<readonly Draft[]>([])
-  /** What the last change was about: changes of one gesture are one step back. */
+  /**
+   * The gesture that made the last change. Consecutive changes from one gesture form a single undo
+   * step.
+   */
   #gesture = ''
   #timer: ReturnType<typeof setTimeout> | undefined
   readonly #storage: Storage | null
@@ -79,13 +87,18 @@ export class Studio {
     return { content: this.content, caption, tags, targets, references: parent === null ? [] : [parent] }
   }
 
-  /** @param gesture changes in a row with the same name are one step back; '' stands alone @param typed the text that is being written */
+  /**
+   * Applies a change to the draft and records it for undo.
+   * @param gesture Consecutive changes with the same gesture name form one undo step. An empty name
+   *   always starts a new step.
+   * @param typed The text being typed, if any, which is used to detect the end of a word.
+   */
   change(change: Partial<Draft>, gesture = '', typed = change.caption ?? change.text ?? change.ascii ?? ''): void {
     if (gesture === '' || gesture !== this.#gesture) this.#past = [...this.#past, this.draft].slice(-UNDO_STEPS)
     this.#gesture = gesture
     this.#future = []
     this.#set({ ...this.draft, ...change })
-    // One step back takes a word, not all that was typed.
+    // End the undo step after each word, so that one undo does not remove the whole text.
     if (/\s$/.test(typed)) this.#gesture = ''
   }
 
@@ -96,7 +109,10 @@ export class Studio {
     this.#timer = setTimeout(() => this.flush(), AUTOSAVE_MS)
   }
 
-  /** Writes what has been changed here and not been written yet: also when the page goes away. */
+  /**
+   * Saves any unsaved changes immediately. Called by the autosave timer, and when the studio or the
+   * page is closed.
+   */
   flush(): void {
     if (this.#timer === undefined) return
     clearTimeout(this.#timer)
@@ -104,7 +120,10 @@ export class Studio {
     keepDraft(this.#storage, this.draft)
   }
 
-  /** Takes over what is drawn in another tab while nothing is here; `undo` gives back what was here. @returns ends it */
+  /**
+   * Adopts drafts saved by other tabs, unless this tab has unsaved changes. `undo` restores the
+   * draft that was replaced. Returns a function that unsubscribes.
+   */
   readonly follow = (): (() => void) =>
     whenDraftKept(() => {
       const draft = readDraft(this.#storage)
@@ -157,7 +176,10 @@ export class Studio {
     this.#edit({ ...this.picture, ground })
   }
 
-  /** @returns false when there is no room for another layer */
+  /**
+   * Adds a layer and selects it. Returns false if the picture already has the maximum number of
+   * layers.
+   */
   add(layer: MemeLayer): boolean {
     if (this.full) return false
     this.#edit(addLayer(this.picture, layer))
@@ -178,7 +200,7 @@ export class Studio {
     })
   }
 
-  /** Each one a little further, so that none hides the one before it. */
+  /** Adds a sticker, slightly offset from the previous one so that both stay visible. */
   addSticker(id: number): boolean {
     const shift = (this.picture.layers.length % 6) * 40
     return this.add({ kind: 'sticker', x: 420 + shift, y: 460 + shift, size: 240, turn: 0, colour: (stickerOf(id) ?? STICKERS[0]!).colour, sticker: id })
@@ -188,7 +210,10 @@ export class Studio {
     this.#edit(changeLayer(this.picture, index, change), gesture, change.text)
   }
 
-  /** @param by units, and of `size` and `turn` */
+  /**
+   * Moves, resizes or rotates a layer by a relative amount.
+   * @param by The offsets, in canvas units for `x`, `y` and `size`, and in degrees for `turn`.
+   */
   nudge(index: number, by: { x?: number; y?: number; size?: number; turn?: number }): void {
     const layer = this.picture.layers[index]
     if (!layer) return
@@ -208,7 +233,7 @@ export class Studio {
     this.selected = index + by
   }
 
-  /** Somebody's meme as a beginning. */
+  /** Starts the draft from an existing meme and records that meme as its parent. */
   remix(content: MemeContentView, parent: string, tags: readonly string[]): void {
     this.selected = -1
     this.change({

@@ -5,13 +5,13 @@ import { fakeStorage } from '../testing/fakeStorage'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-describe('the studio', () => {
-  it('opens with a meme that could be published as it is', () => {
+describe('StudioState', () => {
+  it('starts with a picture based on the first template', () => {
     const { content } = new Studio(null)
     expect(content).toMatchObject({ format: 'picture', picture: { template: 1 } })
   })
 
-  it('goes back and forth through every change, one gesture at a time', () => {
+  it('undoes and redoes changes one gesture at a time', () => {
     const studio = new Studio(null)
     const before = studio.draft
     studio.addSticker(3)
@@ -29,7 +29,7 @@ describe('the studio', () => {
     expect(studio.canRedo).toBe(false)
   })
 
-  it('takes back what was typed word by word', () => {
+  it('undoes typed text one word at a time', () => {
     const studio = new Studio(null)
     const type = (text: string, put: (written: string) => void) => {
       for (let i = 1; i <= text.length; i++) put(text.slice(0, i))
@@ -48,7 +48,7 @@ describe('the studio', () => {
     expect(studio.picture.layers[index]).toEqual(before)
   })
 
-  it('keeps its draft over a reload, and offers a new one where what is stored is none', () => {
+  it('restores its draft after a reload, and starts a new one if the stored draft is damaged', () => {
     const kept = fakeStorage()
     const studio = new Studio(kept)
     studio.change({ caption: 'gm' })
@@ -66,7 +66,7 @@ describe('the studio', () => {
     }
   })
 
-  it('a remix begins with the other’s content and refers to it', () => {
+  it('starts a remix from the original meme’s content and references the original', () => {
     const studio = new Studio(null)
     studio.remix({ format: 'text', text: 'hello' }, 'ab'.repeat(32), ['fork'])
     expect(studio.wanted).toEqual({ content: { format: 'text', text: 'hello' }, caption: '', tags: ['fork'], targets: [], references: ['ab'.repeat(32)] })

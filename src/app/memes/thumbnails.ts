@@ -1,11 +1,17 @@
-/** Memes as small pictures: each is painted once, one a frame, so that a long gallery never holds up the page. */
+/**
+ * Renders and caches meme thumbnails. At most one is painted per animation frame, so a long gallery
+ * never blocks the page.
+ */
 import type { MemeContentView } from '../../bridge/memes'
 import { loadFontFor, textOf } from './font'
 import { paintMeme } from './painter'
 
-/** Pictures kept: 64 of 480² are about 60 MB of pixels, and more than a tall screen shows. */
+/**
+ * The size of the LRU cache. 64 thumbnails of 480 × 480 pixels take about 60 MB and more than fill
+ * a tall screen.
+ */
 const KEPT = 64
-/** Sides, pixels: a card on a sharp screen, and a picture by itself. */
+/** Side lengths for a gallery card on a high-density screen and for the meme's own page. */
 const SIDES = { card: 480, page: 1080 } as const
 export type PictureUse = keyof typeof SIDES
 
@@ -14,7 +20,10 @@ let queue: Promise<unknown> = Promise.resolve()
 
 const nextFrame = () => new Promise(resolve => requestAnimationFrame(resolve))
 
-/** @param id of the meme: equal ids are equal pictures */
+/**
+ * Returns a meme's thumbnail, painting it first if it is not cached.
+ * @param id The meme's ID, which is used as the cache key because it determines the picture.
+ */
 export function thumbnailOf(id: string, content: MemeContentView, use: PictureUse): Promise<ImageBitmap> {
   const key = `${id}/${use}`
   const known = kept.get(key)

@@ -28,12 +28,18 @@
   import ScriptPane from './agent/ScriptPane.svelte'
   import SharedAgent from './agent/SharedAgent.svelte'
 
-  /** From an example to an agent at work: one draft in three views, tried on past heights, run without a restart. */
+  /**
+   * The Agent screen. The user edits one draft as a form, as TOML or as a script, tests it on past
+   * blocks, and runs it without restarting the node.
+   */
   let { route }: { route: Extract<Route, { screen: 'agent' }> } = $props()
   const { session, announcer, router } = useApp()
   const text = agentText.editor
 
-  /** Files that somebody drops in: longer ones are no agents. */
+  /**
+   * The largest file that can be imported. A larger one cannot be an agent's configuration or
+   * script.
+   */
   const FILE_BYTES = 100_000
 
   const work = new Workbench(browserStorage())
@@ -46,7 +52,10 @@
   let failure = $state('')
   let busy = $state(false)
   let rows = $state.raw<readonly DryRunRow[] | null>(null)
-  /** What ran before the last "Run it"; null within: the default. */
+  /**
+   * The program that the last "Run it" replaced, for undo. A null `program` means the default
+   * agent.
+   */
   let replaced = $state.raw<{ program: RememberedProgram | null } | null>(null)
   let ran = $state.raw<RememberedProgram | null>(null)
 
@@ -69,7 +78,7 @@
     filesFailed = false
     try {
       files = new Map(await Promise.all(PRESETS.map(async name => [name, await fetchText(`${name}.toml`)] as const)))
-      // Somebody who has no draft begins with the first example: one tap, and it runs.
+      // Start a new user with the basic preset, so that one tap runs an agent.
       if (!work.resumed && work.draft.toml === '') work.change({ toml: files.get('basic')! }, 'preset')
     } catch {
       filesFailed = true
@@ -93,7 +102,7 @@
     failure = ''
     busy = true
     try {
-      // A light node makes no blocks: who runs an agent wants a full one.
+      // A light node cannot propose blocks, so running an agent requires a full node.
       if (session.tab.role === 'light') await session.tab.changeRole('full')
       if (!session.live) await session.tab.join(null, work.config.name)
       if (!session.live) return
@@ -163,7 +172,7 @@
   async function importFiles(files: readonly File[]) {
     failure = ''
     for (const file of files) {
-      // Windows hides the last ending, and adds one of its own: agent.toml.txt.
+      // Accept names such as agent.toml.txt, because Windows adds ".txt" and then hides it.
       const kind = /\.(toml|js)(?:\.txt)?$/i.exec(file.name)?.[1]!.toLowerCase()
       const isScript = kind === 'js'
       const content = kind === undefined || file.size > FILE_BYTES ? null : fileText(await file.arrayBuffer())
@@ -325,7 +334,7 @@
   .warning .link {
     color: var(--warn);
   }
-  /* What it is all for stays in sight, however long the form. */
+  /* Keep the run button visible however long the form is. */
   footer {
     position: sticky;
     bottom: 0;
@@ -367,7 +376,7 @@
       flex: 1 1 auto;
     }
     footer {
-      /* Above the bar of screens. */
+      /* Leave space for the navigation bar. */
       bottom: calc(57px + env(safe-area-inset-bottom));
       gap: var(--gap-2);
     }

@@ -14,17 +14,20 @@
   import Trust from './alliances/Trust.svelte'
   import './cards.css'
 
-  /** Who stands by whom, who would suit, and what came of it. */
+  /** The Allies screen, which shows suggested allies, alliances, disputes, influence and trust. */
   const { session } = useApp()
   const text = allianceText
-  /** Whom a light node names: a class. */
+  /** The most agents that a light node lists as possible allies, which is enough for a class. */
   const OTHERS_SHOWN = 32
   const social = $derived(session.node.social)
   $effect(() => session.tab.social.begin())
-  /** Somebody waits for this agent's signature: that comes first. */
+  /**
+   * Whether an offer is waiting for this agent's signature. If so, the alliance list is shown
+   * first.
+   */
   const offered = $derived(social?.alliances.some(({ mine, status, signedByMe }) => mine && status === 'offered' && !signedByMe) ?? false)
   let proposing = $state.raw<Pick<AllySuggestion, 'publicKey' | 'terms'> | null>(null)
-  /** A light node cannot tell who suits: it names who is here. */
+  /** A light node cannot calculate suggestions, so it lists the online agents instead. */
   const others = $derived(session.full ? [] : session.node.agents.filter(({ mine, online }) => !mine && online).slice(0, OTHERS_SHOWN))
 </script>
 

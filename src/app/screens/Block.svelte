@@ -24,7 +24,10 @@
   import LineTable from '../components/LineTable.svelte'
   import Why from '../components/Why.svelte'
 
-  /** Everything about one block. It is asked for again when its status on the chain has moved. */
+  /**
+   * The Block screen, which shows all details of one block and reloads them when its status
+   * changes.
+   */
   let { route }: { route: Extract<Route, { screen: 'block' }> } = $props()
   const { session, router } = useApp()
 
@@ -32,13 +35,19 @@
   const id = $derived(blockQuery(route.id))
   const light = $derived(session.live && session.view.status?.role === 'light')
   const block = $derived(answer?.ok ? answer.value : null)
-  /** Changes when the tree's knowledge of this block does, or the head moves on. */
+  /**
+   * The block's entry in the block tree. `refreshKey` changes when this entry changes or the head
+   * advances.
+   */
   const known = $derived(block ? session.view.blocks.get(block.hash) : undefined)
   const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${session.view.chain?.headHeight ?? 0}`)
   const status = $derived(block ? shownStatus(block, block.candidates) : 'proposed')
   const rules = $derived(block?.rules ?? session.view.rules)
   const older = $derived(block && block.height > 0 ? blockHref(block.parent) : null)
-  /** On the final chain by height: a block that came in by catching up does not know who stands on it. */
+  /**
+   * The link to the next block. Final blocks link by height, because a block received during
+   * catch-up has no list of children.
+   */
   const newer = $derived(block?.status === 'final' && block.height < (session.view.status?.finalHeight ?? 0) ? block.height + 1 : (block?.children[0] ?? null))
 
   $effect(() => {
@@ -50,7 +59,7 @@
     return () => (current = false)
   })
 
-  // Whether a transaction contradicts one of a block that lost is worked out while somebody looks.
+  // The node searches losing blocks for conflicting transactions only while a screen is subscribed.
   $effect(() => (session.full ? session.tab.social.begin() : undefined))
   const disputable = $derived(session.full ? (session.node.social?.disputable ?? []) : [])
   const factsOf = (tx: string) => disputable.filter(({ kind, first, second }) => kind === 'divergent' && (first.id === tx || second.id === tx))
@@ -79,7 +88,7 @@
       {#if newer !== null}<a class="button" href={blockHref(newer)}>{blockText.newer} <kbd>K</kbd></a>{/if}
     </span>
   </nav>
-  <!-- One heading from the first moment on: focus rests on it while the block is being fetched. -->
+  <!-- The heading is always rendered, so that it can hold the focus while the block loads. -->
   <header class="card block-frame" data-status={status}>
     <h1 tabindex="-1"><span class="struck">{block ? blockText.heading(block.height) : answer ? blockText.notFound : blockText.loading}</span></h1>
     {#if block}
@@ -265,7 +274,7 @@
   .columns {
     align-items: start;
   }
-  /* Who voted is what people come for; on a phone it stands above the hashes. */
+  /* Users mostly want to see who voted, so on a phone the certificates appear above the hashes. */
   @media (max-width: 959px) {
     .columns > .column {
       display: contents;

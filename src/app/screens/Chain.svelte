@@ -13,14 +13,20 @@
   import Segments from '../components/Segments.svelte'
   import Table from '../components/Table.svelte'
 
-  /** The recent block tree, drawn or as a table, and a way to any block by height, hash or maker. */
+  /**
+   * The Chain screen, which shows recent blocks as a tree or a table and finds blocks by height,
+   * hash or proposer.
+   */
   const { session, router } = useApp()
 
-  /** Heights drawn at once: a few screens of scrolling, and a tree that a phone lays out in one frame. */
+  /**
+   * The number of heights on one page. It fills a few screens, and a phone can lay it out in one
+   * frame.
+   */
   const HEIGHTS_SHOWN = 40
   const WORDS_PX = 200
 
-  /** Whoever comes back from a block finds the list as it was. */
+  /** Restores the view, search and page when the user navigates back from a block. */
   const { kept } = router
   const before = { shape: 'tree', typed: '', asked: '', isMine: false, page: 0, ...kept } as {
     shape: 'tree' | 'table'
@@ -32,16 +38,16 @@
   let shape = $state(before.shape)
   let typed = $state(before.typed)
   let asked = $state(before.asked)
-  /** Only what this tab's own node has made. */
+  /** Whether to list only the blocks won by this tab's node. */
   let isMine = $state(before.isMine)
   let missed = $state('')
-  /** Pages of HEIGHTS_SHOWN below the newest. */
+  /** The current page of heights, where 0 is the newest. */
   let page = $state(before.page)
   $effect(() => void Object.assign(kept, { shape, typed, asked, isMine, page }))
 
   const view = $derived(session.view)
   let width = $state(0)
-  /** Lanes that leave room for the words beside them. */
+  /** The most tree lanes that still leave space for the labels beside them. */
   const room = $derived(Math.max(2, Math.min(TREE_LANES, Math.floor((width - WORDS_PX) / LANE_PX))))
   const tree = $derived(view.chain ? layoutTree(view.chain, room) : null)
   const pages = $derived(Math.max(1, Math.ceil((tree?.rows.length ?? 0) / HEIGHTS_SHOWN)))
@@ -150,7 +156,7 @@
     flex-wrap: wrap;
     gap: var(--gap-2);
   }
-  /* On a phone the third thing takes a line of its own. */
+  /* On a phone, the form's third control wraps onto its own line. */
   input {
     flex: 1 1 12rem;
   }

@@ -12,7 +12,10 @@
   import Feed from '../components/Feed.svelte'
   import RoomPicture from '../components/RoomPicture.svelte'
 
-  /** The practice room: other rules, and everything that can go wrong, while the real room goes on. */
+  /**
+   * The practice room: a simulation in which the user can try other rules and inject faults without
+   * affecting the real room.
+   */
   const app = useApp()
   const { session } = app
   provideApp({ ...app, session: practiceOf(session) })
@@ -23,7 +26,7 @@
   const seed = $derived(session.sim.seed.toString(16))
   const seedLink = () => `${location.origin}${location.pathname}${simulationQuery(session.sim.seed, simulation.rules)}`
 
-  // A tab that becomes a node closes its practice room; here somebody looks at it.
+  // A tab closes its simulation when it becomes a node, so this screen has to reopen it.
   $effect(() => {
     if (session.tab.phase !== 'starting') void simulation.open()
   })

@@ -12,11 +12,15 @@
   import RoomPast from '../lab/room/RoomPast.svelte'
   import RuleBench from '../lab/written/RuleBench.svelte'
 
-  /** Runs on real nodes whose time goes back and forth: free, or as a level with a goal; and the last minutes of the real room. */
+  /**
+   * The Lab screen. It offers rewindable simulations of real nodes (free experiments, levels,
+   * lessons and flawed rules) and a replay of the real room's last few minutes.
+   */
   let { route }: { route: Extract<Route, { screen: 'lab' }> } = $props()
 
   const { session } = useApp()
-  // Whoever leaves has another route already: until this screen is gone, it shows what it did.
+  // When the user navigates away, `route` changes before this screen is destroyed. Keep showing the
+  // last lab route until then.
   let last = untrack(() => route)
   const shown = $derived.by(() => {
     if ((route as Route).screen === 'lab') last = route

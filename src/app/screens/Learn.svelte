@@ -7,7 +7,10 @@
   import Places from '../components/Places.svelte'
   import Concepts from './learn/Concepts.svelte'
 
-  /** How it works, in the numbers of the room on the screen; and every message down to its bytes. */
+  /**
+   * The Learn screen, which explains the protocol with live numbers from the current room and
+   * documents every message down to its bytes.
+   */
   let { route }: { route: Extract<Route, { screen: 'learn' }> } = $props()
   const { session } = useApp()
   const places = $derived([

@@ -9,7 +9,7 @@
   import MemeDetail from './memes/MemeDetail.svelte'
   import Studio from './memes/Studio.svelte'
 
-  /** Making memes, and seeing those of the chain. */
+  /** The Memes screen, with a studio for creating memes and a gallery of the memes on the chain. */
   let { route }: { route: Extract<Route, { screen: 'memes' }> } = $props()
   const { session } = useApp()
   const hidden = new Hidden(browserStorage())

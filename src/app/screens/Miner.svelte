@@ -9,7 +9,10 @@
   import SpaceCard from './miner/SpaceCard.svelte'
   import './cards.css'
 
-  /** Whose turn it is, whether it may be this node's, and who had the last ones. */
+  /**
+   * The Turns screen, which shows who proposes next, whether this node is eligible, and who
+   * proposed the recent blocks.
+   */
   const { session } = useApp()
   const mining = $derived(session.node.mining)
 </script>

@@ -20,7 +20,7 @@
   import TransportsCard from './node/TransportsCard.svelte'
   import './cards.css'
 
-  /** Everything about this tab as a node, and every control over it. */
+  /** The Node screen, which shows the status and controls of this tab's node. */
   const { session } = useApp()
   let importing = $state(false)
   const deposits = $derived(session.node.status?.room.membership === 'stake')

@@ -13,7 +13,10 @@
   import Headline from '../live/Headline.svelte'
   import Poll from '../live/Poll.svelte'
 
-  /** The room that this tab is in; before that, a practice room with a free seat. */
+  /**
+   * The Live screen, which shows this tab's room. Until the tab joins one, it shows a simulation
+   * with a free slot that invites the user to join.
+   */
   const { session } = useApp()
 
   const view = $derived(session.view)
@@ -51,7 +54,9 @@
 <Feed {view} wallClock={session.live} />
 
 <style>
-  /* Its words change with each block, and move nothing else. */
+  /*
+   * Reserve two lines, so that the layout does not shift when the headline changes with each block.
+   */
   .live {
     align-content: end;
     min-height: 2lh;

@@ -15,14 +15,20 @@
   import CopyButton from '../components/CopyButton.svelte'
   import Ladder from './proof/Ladder.svelte'
 
-  /** Bytes of the longest proof file: eight million characters are checked, and Windows may have saved each as two bytes. */
+  /**
+   * The largest proof file that is read. The checker accepts eight million characters, and Windows
+   * may have saved each as two bytes.
+   */
   const FILE_BYTES = 16 * 1024 * 1024
 
-  /** A proof, climbed step by step: brought as a file, or asked of this tab's node. */
+  /**
+   * The Proof screen, which verifies a proof step by step. The proof comes from a file or from this
+   * tab's node.
+   */
   let { route }: { route: Extract<Route, { screen: 'proof' }> } = $props()
   const { session, announcer } = useApp()
 
-  /** The file and what was altered in it, the newest last. */
+  /** The original proof file followed by each tampered version, newest last. */
   let versions = $state.raw<string[]>([])
   let report = $state.raw<ProofReport | null>(null)
   let problem = $state('')
@@ -44,7 +50,10 @@
     return block === null ? (agentSentence(report, amountText) ?? proofText.what.state(report.proved.path)) : proofText.what.block(block)
   })
 
-  /** A proof shows that a block is final, but only a node of its network knows how it became final. */
+  /**
+   * A note on how the block was finalised. A proof shows that a block is final, but only a node of
+   * its network knows whether a recovery checkpoint finalised it.
+   */
   let finalisedBy = $state('')
   $effect(() => {
     finalisedBy = ''
@@ -65,7 +74,11 @@
   })
 
   let run = 0
-  /** @param go to the first step that fails */
+  /**
+   * Verifies the last version in `next` and shows the result.
+   * @param showFailure Whether to jump to the first failing step, or to the first step if none
+   *   fails.
+   */
   async function check(next: string[], go: boolean) {
     const mine = ++run
     busy = 'checking'
@@ -98,10 +111,10 @@
     announcer.answer(report?.ok === false ? proofText.verdictBad((report.failed ?? 0) + 1, report.steps.length) : proofText.holds)
   }
 
-  /** The middle byte of what this step reads. */
+  /** Flips the middle byte of one of the current step's inputs. */
   function tamper() {
     const fits = report?.steps[current]?.inputs.filter(({ pointer }) => file !== null && isAlterable(file, pointer)) ?? []
-    // Of a pair the sibling is read by this step alone.
+    // Prefer the sibling hash of a pair, because no other step reads it.
     const input = fits.find(({ label }) => label === 'sibling') ?? fits[0]
     if (input) void flip(input.pointer, Math.floor(input.value.length / 4))
   }
@@ -139,10 +152,10 @@
     else if (event.key === ',') go(current - 1)
   }
 
-  /** A link to a number asks this tab's node, once it runs. */
+  /** If the route names a value, request its proof as soon as this tab's node is running. */
   $effect(() => {
     const { subject } = route
-    // On the way to another screen the route has none.
+    // The route has no subject while the user is navigating to another screen.
     if (typeof subject === 'string' && session.live) void ask(subject)
   })
 </script>

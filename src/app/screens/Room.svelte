@@ -7,7 +7,10 @@
   import { shortHash } from '../logic/format'
   import JoinPanel from '../components/JoinPanel.svelte'
 
-  /** From a scanned code to a running node: what you would join, and one tap. */
+  /**
+   * The screen that a room link or QR code opens. It describes the room and lets the user join with
+   * one tap.
+   */
   let { route }: { route: Extract<Route, { screen: 'room' }> } = $props()
   const { session, router } = useApp()
 
@@ -17,7 +20,7 @@
   const plain = $derived(roomHref(route.networkId, route.relays))
   const inIt = $derived(session.live && session.node.status?.networkId === route.networkId)
   let pressed = $state(false)
-  /** The agent of this browser keeps its name; a new one is given one here. */
+  /** An existing agent in this browser keeps its name. Only a new agent is asked for one. */
   const known = session.settings.name
   const suggested = known ?? suggestName(crypto.getRandomValues(new Uint32Array(1))[0]!)
   let typed = $state(suggested)

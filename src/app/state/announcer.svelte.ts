@@ -1,32 +1,43 @@
-/** One voice for the page: a short visible notice and one polite live region, at most one message in five seconds. */
+/**
+ * Shows announcements as a toast that is also a polite ARIA live region, at most one every five
+ * seconds.
+ */
 
-/** WCAG asks that a screen reader is not flooded; the product promises one message in five seconds. */
+/**
+ * Minimum time between announcements, so that a screen reader is not flooded (as WCAG requires).
+ */
 const MESSAGE_GAP_MS = 5000
 
 export class Announcer {
-  /** What is shown and spoken now, or ''. */
+  /** The current announcement, or ''. */
   text = $state('')
   paused = $state(false)
   #waiting: string | null = null
-  /** Happens once, and waits until it was said. */
+  /** A one-time announcement that stays queued until it has been shown. */
   #milestone: string | null = null
   #timer: ReturnType<typeof setTimeout> | null = null
 
-  /** Says it now, or when the last message has had its time; of several that wait only the newest is said. */
+  /**
+   * Announces the text now, or after the current message. A newer message replaces one that is
+   * still waiting.
+   */
   say(text: string): void {
     if (this.paused) return
     this.#waiting = text
     if (this.#timer === null) this.#next()
   }
 
-  /** Something that happens once: no later news takes its place. */
+  /** Announces a one-time event. Later ordinary messages can delay it but never replace it. */
   celebrate(text: string): void {
     if (this.paused) return
     this.#milestone = text
     if (this.#timer === null) this.#next()
   }
 
-  /** The answer to something the person just did (copied, saved): it may not wait behind the chain's news. */
+  /**
+   * Announces the result of a user action (such as "Copied") immediately, ahead of any chain
+   * events.
+   */
   answer(text: string): void {
     if (this.#timer !== null) clearTimeout(this.#timer)
     this.#timer = null

@@ -1,4 +1,4 @@
-/** How far the guided first agent has come; a reload changes nothing about it. */
+/** Holds the progress of the first-agent guide and persists it across reloads. */
 import type { TransactionIntent } from '../../bridge/api'
 import type { Hex } from '../../bridge/views'
 import { advance, currentStep, GUIDE_START, notice, saneProgress, skip } from '../logic/guide'
@@ -12,16 +12,22 @@ export class Guide {
   readonly step = $derived(currentStep(this.progress))
   readonly #storage: Storage | null
 
-  /** @param storage `localStorage`, or null where it is denied: then it lasts as long as the tab */
+  /**
+   * @param storage `localStorage`, or null if access is denied, in which case progress lasts until
+   *   the tab closes
+   */
   constructor(storage: Storage | null) {
     this.#storage = storage
     this.progress = saneProgress(recall(storage, STORAGE_KEY))
   }
 
-  /** Comes along with the guide in other tabs. @returns ends it */
+  /**
+   * Keeps the progress in sync with other tabs.
+   * @returns a function that stops syncing
+   */
   readonly follow = (): (() => void) => whenWritten(STORAGE_KEY, () => (this.progress = saneProgress(recall(this.#storage, STORAGE_KEY))))
 
-  /** @returns the steps that are done now and were not before */
+  /** @returns the steps that this update completed */
   look(facts: GuideFacts): GuideStep[] {
     const before = this.progress
     const after = advance(before, facts)

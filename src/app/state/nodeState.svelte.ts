@@ -1,6 +1,6 @@
 /**
- * What the page knows about one node: each slice of the bridge is one raw state that is replaced whole when its push arrives.
- * Components read it; nothing here is sent back.
+ * Holds the UI's read-only copy of one node's state. Each slice from the bridge is a raw Svelte
+ * state that is replaced as a whole when an update arrives.
  */
 import type { SocialView } from '../../bridge/alliances'
 import type {
@@ -26,9 +26,15 @@ import { markAt, markOfStranger } from '../marks/marks'
 import type { Mark } from '../marks/marks'
 import { show } from '../motion'
 
-/** Events kept for the feed: an hour of a quiet room, and a list that a phone still scrolls. */
+/**
+ * Events retained for the feed. This covers about an hour in a quiet room and still scrolls well on
+ * a phone.
+ */
 export const EVENTS_KEPT = 200
-/** Rounds whose line is remembered for "why?": as many as the block strip and the newest part of the tree show. */
+/**
+ * Proposer rankings cached for the "Why?" panel. This covers the block strip and the newest part of
+ * the tree.
+ */
 export const ROUNDS_KEPT = 64
 
 export type PulseListener = (pulses: readonly Pulse[], dropped: number) => void
@@ -44,38 +50,43 @@ export class NodeState {
   mining = $state.raw<MiningStatus | null>(null)
   social = $state.raw<SocialView | null>(null)
   agent = $state.raw<AgentRunView | null>(null)
-  /** Newest last, at most EVENTS_KEPT. */
+  /** The latest MAX_EVENTS events, oldest first. */
   events = $state.raw<EventView[]>([])
-  /** Who was in line by height, as it was last seen while the round was played; at most ROUNDS_KEPT heights. */
+  /**
+   * The proposer ranking by height, as last seen during each round. Holds at most
+   * MAX_CACHED_RANKINGS heights.
+   */
   lines = $state.raw<ReadonlyMap<number, Line>>(new Map())
-  /** When the last push arrived, milliseconds since 1970; 0 before the first. */
+  /** When the last update arrived (Unix time in milliseconds), or 0 before the first update. */
   updatedAt = $state(0)
-  /** When a peer was last connected, milliseconds since 1970; 0 while there was none. */
+  /** When a peer was last connected (Unix time in milliseconds), or 0 if none has connected yet. */
   lastPeerAt = $state(0)
 
   readonly names = $derived(new Map<Hex, string>(this.agents.map(a => [a.publicKey, a.name])))
   readonly #places = $derived(new Map<Hex, number>(this.agents.map((agent, place) => [agent.publicKey, place])))
   readonly me = $derived(this.agents.find(a => a.mine) ?? null)
-  /** Whom one can send something, phones that leave the votes to others among them. */
+  /**
+   * The other agents that can receive a transaction, including online light nodes that do not vote.
+   */
   readonly others = $derived(this.agents.filter(({ mine, status, online }) => !mine && (status === 'active' || online)))
-  /** The rules in force, for what says nothing of its own. */
+  /** The rules currently in force, as the default for views that do not carry their own rules. */
   readonly rules = $derived<FamilyRules>({ family: this.status?.family ?? '', mode: this.status?.mode ?? '' })
   readonly blocks = $derived(new Map<Hex, BlockView>(this.chain?.blocks.map(b => [b.hash, b]) ?? []))
 
   readonly #pulseListeners = new Set<PulseListener>()
 
   markOf(publicKey: Hex): Mark {
-    // The own node is the next to be on the chain.
+    // If this node is not registered yet, assume that it will get the next index.
     const place = this.#places.get(publicKey) ?? (publicKey === this.status?.publicKey ? this.#places.size : undefined)
     return place === undefined ? markOfStranger(publicKey) : markAt(place)
   }
 
-  /** The clock that `round.startAt` and pulses are told in, milliseconds. */
+  /** Returns the time in milliseconds on the clock that `round.startAt` and message events use. */
   now(): number {
     return Date.now()
   }
 
-  /** How many of this clock's milliseconds pass in a real one. */
+  /** How fast the `now()` clock runs relative to real time. */
   get pace(): number {
     return 1
   }
@@ -87,7 +98,7 @@ export class NodeState {
   #take(update: Update): void {
     const { status, chain, round, agents, peers, storage, info, mining, social, agent } = update.slices
     this.updatedAt = Date.now()
-    // Until now, whoever is gone with this update: a node at rest sends none.
+    // An idle node sends no updates, so peers that this update removes were connected until now.
     if (this.peers.length > 0) this.lastPeerAt = this.updatedAt
     if (status) this.status = status
     if (chain) this.chain = { ...chain, blocks: keepRows(this.chain?.blocks ?? [], chain.blocks, b => b.hash) }
@@ -104,7 +115,10 @@ export class NodeState {
     if (update.pulses.length > 0) for (const listener of this.#pulseListeners) listener(update.pulses, update.droppedPulses)
   }
 
-  /** Hands pulses to the painter as they come; they are drawn once and then forgotten. @returns unsubscribe */
+  /**
+   * Passes message events to the listener as they arrive. They are drawn once and not stored.
+   * @returns a function that unsubscribes
+   */
   onPulses(listener: PulseListener): () => void {
     this.#pulseListeners.add(listener)
     return () => this.#pulseListeners.delete(listener)
@@ -115,7 +129,10 @@ export class NodeState {
     if (round && round.candidates.length > 0) this.rememberLine(round.height, { rules: round.rules, candidates: round.candidates })
   }
 
-  /** Keeps the line of a height; screens add those of rounds that were played before they looked. */
+  /**
+   * Caches the proposer ranking of a height. Screens call this to add rankings of earlier rounds
+   * that they have fetched.
+   */
   rememberLine(height: number, line: Line): void {
     const lines = new Map(this.lines)
     lines.delete(height)

@@ -1,28 +1,35 @@
 /**
- * How this page's own main thread does: its worst gap, to show beside the worker's (the node lives in a worker so that a busy page cannot
- * hold it up), and whether the tab slept.
+ * Provides a once-per-second clock for the UI, measures the longest stall of the main thread and
+ * detects when the tab was suspended. The stall is shown next to the worker's, to confirm that a
+ * busy page does not hold up the node.
  */
 
-/** As often as a text that tells the time changes. A browser that tells of long tasks says exactly what holds the page up; in others a gap is as long as the tick is late. */
+/**
+ * The tick interval, which matches how often displayed times change. Stalls are measured as the
+ * lateness of a tick, and exactly in browsers that report long tasks.
+ */
 const TICK_MS = 1000
 const LONG_TASK = 'longtask'
-/** The window over which the worst gap is kept, as in the worker. */
+/** The window over which the longest stall is tracked. The worker uses the same window. */
 const WINDOW_MS = 60_000
-/** A longer gap than this is a sleep (phone in a pocket, laptop closed), not a busy page. */
+/** A gap this long means that the device was suspended, rather than that the page was busy. */
 export const SLEEP_MS = 20_000
 
 export class PageClock {
-  /** Longest time between two ticks in the last minute beyond the tick itself, milliseconds. */
+  /** The longest main-thread stall in the last minute. */
   worstGapMs = $state(0)
-  /** Length of the last sleep, milliseconds; 0 when there was none, or after `awake()`. */
+  /**
+   * How long the tab was last suspended. It is 0 if that has not happened, and after
+   * `clearSleep()`.
+   */
   sleptMs = $state(0)
-  /** Milliseconds since 1970, once a second: for ages and countdowns in text. */
+  /** Unix time in milliseconds, updated once a second, for ages and countdowns in text. */
   seconds = $state(Date.now())
 
   #last = Date.now()
   #gaps: { at: number; ms: number }[] = []
 
-  /** @returns stop */
+  /** @returns a function that stops the clock */
   start(): () => void {
     this.#last = Date.now()
     const timer = setInterval(() => this.tick(Date.now()), TICK_MS)
@@ -36,7 +43,7 @@ export class PageClock {
     }
   }
 
-  /** One tick of the timer. @param now milliseconds since 1970 */
+  /** @param now Unix time in milliseconds */
   tick(now: number): void {
     const gap = Math.max(0, now - this.#last - TICK_MS)
     this.#last = now
@@ -46,12 +53,15 @@ export class PageClock {
     this.worstGapMs = Math.round(this.#gaps[0]?.ms ?? 0)
   }
 
-  /** The node has caught up: the sleep is told no more. */
+  /** Call this once the node has caught up, so that the suspension is no longer reported. */
   awake(): void {
     this.sleptMs = 0
   }
 
-  /** Keeps falling maxima only, so the list stays short: each entry is later and smaller than the one before. */
+  /**
+   * Maintains a sliding-window maximum. Each entry is later and smaller than the one before it, so
+   * the list stays short.
+   */
   #remember(at: number, ms: number): void {
     while (this.#gaps.length > 0 && this.#gaps.at(-1)!.ms <= ms) this.#gaps.pop()
     this.#gaps.push({ at, ms })

@@ -6,7 +6,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 describe('PageClock', () => {
-  it('keeps the worst gap of the last minute and forgets it after', () => {
+  it('reports the longest stall for one minute', () => {
     const clock = new PageClock()
     const stop = clock.start()
     vi.advanceTimersByTime(2000)
@@ -18,7 +18,7 @@ describe('PageClock', () => {
     stop()
   })
 
-  it('tells a sleep from a busy page, until it is told that all is caught up', () => {
+  it('distinguishes a suspension from a busy page and reports it until it is cleared', () => {
     const clock = new PageClock()
     const stop = clock.start()
     clock.tick(Date.now() + SLEEP_MS - 1000)
@@ -31,8 +31,8 @@ describe('PageClock', () => {
   })
 })
 
-describe('Announcer: at most one message in five seconds', () => {
-  it('says the first at once, then only the newest of those that wait', () => {
+describe('Announcer', () => {
+  it('shows the first message immediately and, five seconds later, only the newest waiting message', () => {
     const announcer = new Announcer()
     announcer.say('one')
     announcer.say('two')
@@ -46,21 +46,21 @@ describe('Announcer: at most one message in five seconds', () => {
     expect(announcer.text).toBe('')
   })
 
-  it('lets the answer to a person’s own action through', () => {
+  it('shows the result of a user action immediately', () => {
     const announcer = new Announcer()
     announcer.say('news')
     announcer.answer('Copied.')
     expect(announcer.text).toBe('Copied.')
   })
 
-  it('is silent while it is paused', () => {
+  it('shows nothing while paused', () => {
     const announcer = new Announcer()
     announcer.paused = true
     announcer.say('news')
     expect(announcer.text).toBe('')
   })
 
-  it('says a milestone though other news and answers come in between', () => {
+  it('shows a milestone even if other messages arrive in between', () => {
     const voice = new Announcer()
     voice.say('A quorum is back.')
     voice.celebrate('Your first block is final.')

@@ -1,4 +1,7 @@
-/** The session as the practice room's components see it: whatever this tab is, there nobody is "you", and blocks are those of the simulation. */
+/**
+ * Returns a view of the session for the practice room. It always shows the simulation and its
+ * blocks, and never addresses a node as "you", even while this tab runs a node.
+ */
 import { NOT_A_NODE } from './node/ask'
 import type { Session } from './session.svelte'
 

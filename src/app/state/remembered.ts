@@ -1,8 +1,13 @@
 /**
- * What this browser remembers for the person in front of it, as JSON. Never consensus, never keys. Where storage is denied or full everything still works and lasts until the tab closes.
+ * Stores the user's preferences and drafts as JSON in Web Storage, never consensus data or keys. If
+ * storage is denied or full, the app still works and values last until the tab closes.
  */
 
-/** Where the browser grants it; merely naming it throws where it does not. @param kind `sessionStorage` is this tab's own */
+/**
+ * Returns the storage, or null if the browser denies it, in which case even reading the property
+ * throws.
+ * @param kind `sessionStorage` is private to this tab
+ */
 export function browserStorage(kind: 'localStorage' | 'sessionStorage' = 'localStorage'): Storage | null {
   try {
     return globalThis[kind]
@@ -11,7 +16,11 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage' = 'localS
   }
 }
 
-/** Older builds and curious people write other things here: whoever reads it checks every field. @returns null where there is nothing, or no JSON */
+/**
+ * The caller must validate every field, because an older build or the user may have written the
+ * value.
+ * @returns null if the key is missing or its value is not JSON
+ */
 export function recall(storage: Storage | null, key: string): unknown {
   try {
     return JSON.parse(storage?.getItem(key) ?? 'null')
@@ -24,19 +33,22 @@ export function remember(storage: Storage | null, key: string, value: unknown): 
   try {
     storage?.setItem(key, JSON.stringify(value))
   } catch {
-    // It holds until the tab closes.
+    // Storage is full or denied. The caller's in-memory copy lasts until the tab closes.
   }
 }
 
-/** The fields of what is there; none where it is no object. */
+/** Returns the fields of the stored object, or an empty object if nothing is stored. */
 export const recallFields = (storage: Storage | null, key: string): Record<string, unknown> => ({ ...(recall(storage, key) as object | null) })
 
-/** Writes these fields, and leaves the others as whoever wrote them last. */
+/** Merges these fields into the stored object, preserving fields that other tabs have written. */
 export function rememberFields(storage: Storage | null, key: string, fields: object): void {
   remember(storage, key, { ...recallFields(storage, key), ...fields })
 }
 
-/** Calls `then` when another tab has written there. @returns ends it */
+/**
+ * Calls `listener` when another tab writes to `key`.
+ * @returns a function that unsubscribes
+ */
 export function whenWritten(key: string, then: () => void): () => void {
   const hear = (event: StorageEvent): void => {
     if (event.key === key) then()

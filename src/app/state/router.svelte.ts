@@ -1,15 +1,23 @@
-/** The address bar as state. Hash routes: the browser's own back, forward and bookmarks work on any static host. */
+/**
+ * Exposes the current route as reactive state. Routes live in the URL hash, so back, forward and
+ * bookmarks work on any static host.
+ */
 import type { Route } from '../routes'
 import { parseRoute } from '../routes'
 
-/** So long a place is held while its screen is made: longer, and whoever scrolls on at once would feel it. */
+/**
+ * How long the scroll position is re-applied while a screen renders. Any longer would interfere
+ * with a user who starts scrolling.
+ */
 const RETURN_MS = 600
 
-/** One place in the browser's history. */
+/** One entry in the browser's history. */
 interface Visit {
-  /** How far it was scrolled. */
+  /** The vertical scroll position. */
   y: number
-  /** What its screen wants to find again: a search, a page. */
+  /**
+   * State that the screen restores when the user returns, such as a search query or page number.
+   */
   readonly kept: Record<string, unknown>
 }
 
@@ -18,12 +26,15 @@ export class Router {
   readonly #visits = new Map<number, Visit>()
   #visit: Visit = { y: 0, kept: {} }
 
-  /** Of the place that is shown. */
+  /** The screen state of the current history entry. */
   get kept(): Record<string, unknown> {
     return this.#visit.kept
   }
 
-  /** @param onMove called after a change of screen, so that focus can follow @returns stop */
+  /**
+   * @param onNavigate called after each navigation, so that the caller can move the focus
+   * @returns a function that stops the router
+   */
   start(onMove: () => void): () => void {
     history.scrollRestoration = 'manual'
     const changed = () => {
@@ -42,7 +53,10 @@ export class Router {
     }
   }
 
-  /** Where one comes back to has its number already. */
+  /**
+   * Selects the record of the current history entry. An entry that was visited before already has
+   * an id in `history.state`.
+   */
   #arrive(): void {
     const { visit = Date.now() } = (history.state ?? {}) as { visit?: number }
     history.replaceState({ visit }, '')
@@ -53,7 +67,8 @@ export class Router {
   #scrollBack(visit: Visit, until: number, y = visit.y): void {
     if (visit !== this.#visit) return
     scrollTo(0, y)
-    // The screen before is still there, and the next one begins short.
+    // Retry every frame, because the previous screen is still shown and the new one starts out too
+    // short to scroll.
     if (y > 0 && performance.now() < until) requestAnimationFrame(() => this.#scrollBack(visit, until, y))
   }
 

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Router } from './router.svelte'
 
-/** A browser's history, as far as the router knows it. */
+/** Fakes the parts of the browser's history and scrolling that the router uses. */
 class FakeBrowser {
   readonly location = { hash: '#/chain' }
   readonly listeners = new Map<string, () => void>()
   readonly entries: { hash: string; state: unknown }[] = [{ hash: '#/chain', state: null }]
   at = 0
-  /** How far this page can be scrolled now. */
+  /** How far the page can currently be scrolled. */
   most = 5000
 
   constructor() {
@@ -49,8 +49,8 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-describe('the way back', () => {
-  it('leads to the place on the screen that one has come from, with its search; a new screen begins at its top', () => {
+describe('Router', () => {
+  it('restores the scroll position and screen state on going back, and opens a new screen at the top', () => {
     const browser = new FakeBrowser()
     const router = new Router()
     const stop = router.start(() => undefined)
@@ -65,7 +65,7 @@ describe('the way back', () => {
     expect(browser.listeners.size).toBe(0)
   })
 
-  it('waits for a screen that has to be loaded first', () => {
+  it('restores the scroll position once a lazily loaded screen is tall enough', () => {
     const browser = new FakeBrowser()
     const stop = new Router().start(() => undefined)
     browser.scroll(1200)

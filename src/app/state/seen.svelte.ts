@@ -1,12 +1,16 @@
 /**
- * Whether somebody can see an element: the tab is in front, and the element not scrolled away. What moves or ticks in it asks first, since a browser goes on with timers and paints
- * what is out of view.
+ * Tracks whether an element is visible, meaning that the tab is in the foreground and the element
+ * is in the viewport. Animations check this first, because browsers keep running timers and
+ * painting for off-screen elements.
  */
 export class Seen {
   now = $state(!document.hidden)
   #within = true
 
-  /** To attach to the element. @returns how to detach it */
+  /**
+   * A Svelte attachment for the element to observe.
+   * @returns a function that stops observing
+   */
   readonly watch = (element: Element): (() => void) => {
     const look = () => (this.now = this.#within && !document.hidden)
     const observer = new IntersectionObserver(entries => {

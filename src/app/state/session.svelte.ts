@@ -1,4 +1,4 @@
-/** What the screens show: the simulation, or this tab's own node once it runs. */
+/** Holds what the screens show: the simulation or, once it is running, this tab's own node. */
 import type { Result } from '../../bridge/api'
 import type { BlockAudit } from '../../bridge/audit'
 import type { Backend } from '../../bridge/client'
@@ -13,15 +13,16 @@ import type { Surroundings } from './surroundings'
 
 export class Session {
   readonly settings: Settings
-  /** For a worker of one's own. */
+  /** Lets a screen open a worker of its own. */
   readonly backend: Backend
   readonly simulation: Simulation
   readonly tab: ThisTab
   readonly live = $derived.by(() => this.tab.live)
   readonly view = $derived.by<NodeState>(() => (this.live ? this.node : this.sim))
   /**
-   * A running full node: only that one has the state of the chain, and so memes and alliances. Derived once, because a status comes several times a second: what looks
-   * at this would otherwise start anew each time.
+   * Whether a full node is running. Only a full node has the chain state, which includes memes and
+   * alliances. This is derived here because the status changes several times a second, and effects
+   * that read it directly would re-run each time.
    */
   readonly full = $derived.by(() => this.live && this.view.status?.role !== 'light')
 
@@ -32,17 +33,20 @@ export class Session {
     this.tab = new ThisTab(around, this.simulation)
   }
 
-  /** What is known about this tab's node. */
+  /** The state of this tab's node. */
   get node(): NodeState {
     return this.tab.view
   }
 
-  /** What is known about the simulation. */
+  /** The state of the simulation. */
   get sim(): SimState {
     return this.simulation.view
   }
 
-  /** One of the chain that this tab is in. A hash may also be of the practice room, which somebody has come from. */
+  /**
+   * Returns a block of the chain that this tab shows. An unknown hash is also looked up in the
+   * simulation, because the user may have followed a link from the practice room.
+   */
   async block(heightOrHash: number | string): Promise<Result<BlockDetail>> {
     const found = await (this.#source?.block(heightOrHash) ?? NOT_A_NODE)
     const practice = this.tab.api === null || typeof heightOrHash === 'number' ? null : this.simulation.api
@@ -51,7 +55,7 @@ export class Session {
     return practised.ok ? practised : found
   }
 
-  /** What a block changed. */
+  /** Returns the state changes that a block made. */
   async audit(heightOrHash: number | string): Promise<Result<BlockAudit>> {
     return this.#source?.audit(heightOrHash) ?? NOT_A_NODE
   }

@@ -37,8 +37,8 @@ beforeEach(() => {
   storage = fakeStorage()
 })
 
-describe('a tab from visitor to node', () => {
-  it('shows the simulation before, the live node after', async () => {
+describe('starting and stopping the tab’s node', () => {
+  it('shows the simulation before joining and the live node afterwards', async () => {
     const page = session()
     await page.simulation.open()
     expect(page.sim.nodes).toHaveLength(5)
@@ -60,18 +60,18 @@ describe('a tab from visitor to node', () => {
     })
   })
 
-  it('leaves network and genesis open where there is no server', async () => {
+  it('passes no network id or genesis when there is no server', async () => {
     await session(NO_SERVER).tab.join()
     expect(worlds.options).toMatchObject({ networkId: null, genesis: null, relays: [] })
   })
 
-  it('joins exactly the room of a link, through its relays first, and never with another network’s genesis', async () => {
+  it('joins the room in a link, tries its relays first and does not use another network’s genesis', async () => {
     const room = { networkId: 'bb'.repeat(32), relays: ['/room'] }
     await session().tab.join(room, 'Moth-42')
     expect(worlds.options).toMatchObject({ networkId: room.networkId, genesis: null, relays: ['/room', '/server'], name: 'Moth-42' })
   })
 
-  it('begins light at the checkpoint of a link, also after a refresh, until the person begins at genesis', async () => {
+  it('starts as a light node from a link’s checkpoint, also after a reload, until the checkpoint is discarded', async () => {
     const checkpoint = { height: 33, hash: 'cc'.repeat(32) }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint })
@@ -84,7 +84,7 @@ describe('a tab from visitor to node', () => {
     expect(worlds.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
   })
 
-  it('a checkpoint that its own chain contradicts is refused once, and not tried again', async () => {
+  it('discards a checkpoint that contradicts the stored chain after one failed start', async () => {
     worlds.refuse = { ok: false, code: 'checkpoint-contradicts', message: 'two chains' }
     const page = session()
     await page.tab.join({ networkId: 'bb'.repeat(32), relays: [], checkpoint: { height: 33, hash: 'cc'.repeat(32) } })
@@ -94,21 +94,21 @@ describe('a tab from visitor to node', () => {
     expect(worlds.options).toMatchObject({ checkpoint: null, networkId: 'bb'.repeat(32) })
   })
 
-  it('comes back to the same room and under the same name after a refresh', async () => {
+  it('rejoins the same room under the same name after a reload', async () => {
     await session().tab.join({ networkId: 'bb'.repeat(32), relays: ['/room'] })
     expect(settingsOf()).toMatchObject({ wasNode: true, name: worlds.live.status().name, room: { networkId: 'bb'.repeat(32), relays: ['/room'] } })
     await session().tab.join()
     expect(worlds.options?.networkId).toBe('bb'.repeat(32))
   })
 
-  it('fails in words when the server left before the rest of the page was fetched, instead of starting for ever', async () => {
+  it('fails with a message instead of hanging when a module cannot be loaded', async () => {
     const page = session(SERVER, '', null, () => Promise.reject(new TypeError('Failed to fetch dynamically imported module')))
     await page.tab.join()
     expect(page.tab.phase).toBe('failed')
     expect(page.tab.failure?.message).toContain('Failed to fetch')
   })
 
-  it('says why it could not start, keeps the simulation, and can try again', async () => {
+  it('reports a failed start, keeps showing the simulation and can retry', async () => {
     worlds.refuse = { ok: false, code: 'denied', message: 'Storage is denied. Allow it and try again.' }
     const page = session()
     await page.simulation.open()
@@ -122,7 +122,7 @@ describe('a tab from visitor to node', () => {
     expect(page.tab.phase).toBe('live')
   })
 
-  it('stops: back to the simulation, and not a node at the next visit', async () => {
+  it('returns to the simulation when stopped and does not rejoin on the next visit', async () => {
     const page = session()
     await page.tab.join()
     await page.tab.stop()
@@ -132,7 +132,7 @@ describe('a tab from visitor to node', () => {
     expect(page.sim.nodes).toHaveLength(5)
   })
 
-  it('tells who asked a node that was ended that there is none, instead of leaving the question open', async () => {
+  it('resolves pending requests with not-a-node when the node stops', async () => {
     const page = session()
     await page.tab.join()
     const asked = page.tab.ask(() => new Promise<never>(() => undefined))
@@ -140,7 +140,7 @@ describe('a tab from visitor to node', () => {
     expect(await asked).toMatchObject({ ok: false, code: 'not-a-node' })
   })
 
-  it('has the social slice sent while a screen shows it, also by a node that starts meanwhile', async () => {
+  it('requests the social slice while any screen watches it, even from a node that starts later', async () => {
     const page = session()
     const [first, second] = [page.tab.social.begin(), page.tab.social.begin()]
     await page.tab.join()
@@ -151,25 +151,25 @@ describe('a tab from visitor to node', () => {
     expect(worlds.socialWatched).toBe(false)
   })
 
-  it('uses the transports of the address before those that were stored', async () => {
+  it('prefers the transports in the URL to the stored ones', async () => {
     const page = session(SERVER, '?transports=relay')
     await page.tab.join()
     expect(worlds.options?.transports).toEqual({ tab: false, webrtc: false, relay: true })
   })
 })
 
-describe('the family of the simulation', () => {
+describe('the simulation’s family', () => {
   const LEADER = { family: 'midnight', mode: 'leader' }
   const SPACE = { family: 'spacetime', mode: 'space' }
 
-  it('is midnight for who has never chosen', async () => {
+  it('defaults to midnight', async () => {
     const page = session()
     await page.simulation.open()
     expect(worlds.simStarts).toHaveLength(1)
     expect(worlds.simStarts[0]).toMatchObject({ ...FIRST_RULES, seed: 0x7f3 })
   })
 
-  it('starts anew with the same seed when another is chosen, and is remembered', async () => {
+  it('restarts the simulation with the same seed when changed, and is stored', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
@@ -183,7 +183,7 @@ describe('the family of the simulation', () => {
     expect(worlds.simStarts.at(-1)).toMatchObject(SPACE)
   })
 
-  it('shows the old one until the new one has something to show, and of several choices the last', async () => {
+  it('keeps the old view until the new simulation is ready, and applies only the last choice', async () => {
     const page = session()
     await page.simulation.open()
     const before = page.sim
@@ -195,7 +195,7 @@ describe('the family of the simulation', () => {
     expect(page.simulation.failure).toBeNull()
   })
 
-  it('is that of the address before the one that was chosen, without being remembered', async () => {
+  it('is taken from the URL in preference to the stored choice, without overwriting it', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: SPACE }))
     const page = session(SERVER, '', rulesOf('?seed=7f3&family=midnight&mode=leader'))
     await page.simulation.open()
@@ -203,7 +203,7 @@ describe('the family of the simulation', () => {
     expect(settingsOf().simulated).toEqual(SPACE)
   })
 
-  it('is the first one where the remembered one does not exist any more', async () => {
+  it('falls back to the default if the stored family no longer exists', async () => {
     storage.items.set('quorumble.settings', JSON.stringify({ simulated: { family: 'yesterday', mode: '' } }))
     const page = session()
     await page.simulation.open()
@@ -213,14 +213,14 @@ describe('the family of the simulation', () => {
     expect(settingsOf().simulated).toBeNull()
   })
 
-  it('leaves the mode to the family where an address names none', async () => {
+  it('uses its default mode if the URL names none', async () => {
     const page = session(SERVER, '', rulesOf('?family=tomorrow'))
     await page.simulation.open()
     expect(worlds.simStarts[0]).not.toHaveProperty('mode')
     expect(page.sim.rules).toEqual({ family: 'tomorrow', mode: 'byLot' })
   })
 
-  it('is part of a link to this very simulation', () => {
+  it('round-trips through a simulation link', () => {
     const query = simulationQuery(0x7f3, LEADER)
     expect([seedOf(query), rulesOf(query)]).toEqual([0x7f3, LEADER])
     expect(rulesOf('?seed=7f3')).toBeNull()
@@ -228,7 +228,7 @@ describe('the family of the simulation', () => {
 })
 
 describe('window.quorumble', () => {
-  it('has no status before the tab is a node, and the node’s after', async () => {
+  it('returns a null status before joining and the node’s status afterwards', async () => {
     const page = session()
     const api = quorumbleConsole(page)
     expect(await api.status()).toBeNull()
@@ -239,7 +239,7 @@ describe('window.quorumble', () => {
     expect(worlds.cuts).toEqual([['peer']])
   })
 
-  it('hands every update to subscribers until they unsubscribe', async () => {
+  it('delivers every update to a subscriber until it unsubscribes', async () => {
     const page = session()
     await page.simulation.open()
     await page.tab.join()
@@ -253,13 +253,13 @@ describe('window.quorumble', () => {
     expect(seen).toHaveBeenCalledOnce()
   })
 
-  it('refuses more listeners than a script can mean', () => {
+  it('throws when the listener limit is exceeded', () => {
     const api = quorumbleConsole(session())
     for (let i = 0; i < UPDATE_LISTENERS; i++) api.subscribe(() => undefined)
     expect(() => api.subscribe(() => undefined)).toThrow(RangeError)
   })
 
-  it('names each of its commands in its help', () => {
+  it('lists every command in its help', () => {
     const api = quorumbleConsole(session())
     for (const name of Object.keys(api).filter(key => key !== 'help')) expect(api.help()).toContain(`quorumble.${name}(`)
   })
@@ -268,7 +268,7 @@ describe('window.quorumble', () => {
 describe('NodeState', () => {
   const update = { version: 1, slices: {}, events: [], pulses: [], droppedPulses: 0 }
 
-  it('replaces only the slices that came, and keeps rows that did not change', () => {
+  it('replaces only the slices in an update and reuses unchanged rows', () => {
     const state = new NodeState()
     state.apply({ ...update, slices: worlds.live.slices(5) })
     const [agents, blocks] = [state.agents, state.chain!.blocks]
@@ -278,7 +278,7 @@ describe('NodeState', () => {
     expect(state.chain!.blocks[0]).toBe(blocks[0])
   })
 
-  it('keeps the order of past rounds, at most ROUNDS_KEPT', () => {
+  it('caches at most MAX_CACHED_RANKINGS proposer rankings', () => {
     const state = new NodeState()
     for (let height = 1; height <= ROUNDS_KEPT + 10; height++) state.apply({ ...update, slices: { round: worlds.live.round(height) } })
     expect(state.lines.size).toBe(ROUNDS_KEPT)
@@ -287,7 +287,7 @@ describe('NodeState', () => {
     expect(state.lines.get(11)?.rules).toEqual(worlds.live.rules)
   })
 
-  it('keeps at most EVENTS_KEPT events, the newest', () => {
+  it('retains only the newest MAX_EVENTS events', () => {
     const state = new NodeState()
     const events = Array.from({ length: EVENTS_KEPT + 50 }, (_, i) => ({
       seq: i,
@@ -305,14 +305,14 @@ describe('NodeState', () => {
 })
 
 describe('Settings', () => {
-  it('survives whatever stands in storage', () => {
+  it('falls back to the defaults for malformed stored data', () => {
     for (const rubbish of ['', '{', 'null', '7', '{"theme":"pink","wasNode":"yes","room":{"networkId":1},"simulated":{"family":7},"transports":null}']) {
       storage.items.set('quorumble.settings', rubbish)
       expect(settingsOf()).toMatchObject({ theme: 'auto', wasNode: false, room: null, simulated: null, transports: { tab: true, webrtc: true, relay: true } })
     }
   })
 
-  it('works where storage is denied', () => {
+  it('works when storage is denied', () => {
     const settings = new Settings(null, '')
     settings.change({ theme: 'dark' })
     expect(settings.theme).toBe('dark')
@@ -320,7 +320,7 @@ describe('Settings', () => {
 })
 
 describe('seedOf', () => {
-  it('reads a hexadecimal seed and draws one otherwise', () => {
+  it('parses a hexadecimal seed and otherwise picks a random one', () => {
     expect(seedOf('?seed=7f3')).toBe(0x7f3)
     expect(seedOf('?seed=zz')).toBeLessThan(2 ** 32)
   })
@@ -329,7 +329,7 @@ describe('seedOf', () => {
 it.each([
   ['follows the server to a new room as a newcomer', null, 'bb'],
   ['stays in its room if it was registered meanwhile', 3, 'aa']
-])('a hidden tab, whose view still shows the link to the server, %s', async (_, registeredLater, expected) => {
+])('a hidden tab with a stale view of its server connection %s', async (_, registeredLater, expected) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const server = { ...SERVER }

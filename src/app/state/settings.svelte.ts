@@ -1,4 +1,4 @@
-/** What the person has chosen, and what this tab was last time. */
+/** Stores the user's preferences and what this tab needs to resume its node after a reload. */
 import type { Checkpoint, FamilyRules } from '../../bridge/views'
 import { recallFields, rememberFields, whenWritten } from './remembered'
 
@@ -8,37 +8,49 @@ export interface Transports {
   webrtc: boolean
   relay: boolean
 }
-/** The last room that was joined by a link, so that a refresh comes back to it. */
+/** The room last joined through a link, stored so that a reload returns to it. */
 export interface Room {
   networkId: string
   relays: string[]
-  /** The block that the link vouched for, so that a refresh begins there again; none: genesis. */
+  /**
+   * The link's trusted checkpoint, stored so that a reload starts from it again. Without one, the
+   * node starts from genesis.
+   */
   checkpoint?: Checkpoint | null
 }
 
 interface Stored {
   theme: Theme
-  /** This browser was a node before: next time it is one at once. */
+  /**
+   * Whether this browser ran a node last time. If so, the node starts automatically on the next
+   * visit.
+   */
   wasNode: boolean
   room: Room | null
-  /** The network of this page's server at the last visit. */
+  /** The id of the server's network at the last visit. */
   network: string | null
-  /** The one before it, whose key and chain nobody has been told of yet. */
+  /**
+   * The id of the server's previous network, until the user has been told that its key and chain
+   * are still stored.
+   */
   earlier: string | null
-  /** Name of the agent that was here last, so that a room link can say whom one joins as. */
+  /**
+   * The name of the last agent, so that the Room screen can show which name the user will join
+   * under.
+   */
   name: string | null
-  /** Family and mode that were chosen for the simulation; null: never chosen. */
+  /** The family and mode chosen for the simulation, or null if the user has never chosen. */
   simulated: FamilyRules | null
   transports: Transports
-  /** Light or full, as somebody chose; null: by the device. */
+  /** The role that the user chose, or null to choose by device. */
   role: 'light' | 'full' | null
-  /** Single-key shortcuts (WCAG 2.1.4: they can be switched off). */
+  /** Whether single-key shortcuts are enabled. WCAG 2.1.4 requires a way to turn them off. */
   shortcuts: boolean
-  /** Spoken announcements of the live region. */
+  /** Whether chain events are announced in the live region. */
   announcements: boolean
-  /** The guided first agent is open. */
+  /** Whether the first-agent guide is open. */
   guided: boolean
-  /** The identity slot that this tab holds (`Started`). */
+  /** The identity slot that this tab holds, as reported when its node started. */
   place: string | null
 }
 
@@ -58,9 +70,12 @@ const DEFAULTS: Stored = {
   guided: false,
   place: null
 }
-/** What this very tab is. A reload brings it back, whatever other tabs have become since; a new tab begins as the last one that changed it. */
+/**
+ * Settings that belong to one tab. A reload restores them regardless of what other tabs have
+ * changed, and a new tab starts with the values written last.
+ */
 const OF_TAB = ['wasNode', 'room', 'name', 'transports', 'role', 'place'] as const
-/** What a person chooses for all tabs. */
+/** Settings that all tabs share. */
 const OF_ALL = ['theme', 'shortcuts', 'announcements', 'guided'] as const
 
 const pick = (from: object, names: readonly string[]): object => Object.fromEntries(Object.entries(from).filter(([name]) => names.includes(name)))
@@ -82,7 +97,12 @@ export class Settings {
   readonly #storage: Storage | null
   readonly #tab: Storage | null
 
-  /** @param storage `localStorage`, or null where it is denied @param tab `sessionStorage`, the same @param search `location.search`: `?transports=tab,relay` and `?role=light` win over what is stored */
+  /**
+   * @param storage `localStorage`, or null if access is denied
+   * @param search `location.search`; `?transports=tab,relay` and `?role=light` override the stored
+   *   values
+   * @param tab `sessionStorage`, or null if access is denied
+   */
   constructor(storage: Storage | null, search: string, tab: Storage | null = null) {
     this.#storage = storage
     this.#tab = tab
@@ -93,20 +113,23 @@ export class Settings {
     this.role = saneRole(new URLSearchParams(search).get('role')) ?? stored.role
   }
 
-  /** Changes some settings and keeps them. */
+  /** Applies the changes and persists them. */
   change(changes: Partial<Stored>): void {
     Object.assign(this, changes)
     rememberFields(this.#storage, STORAGE_KEY, { ...changes, place: undefined })
     rememberFields(this.#tab, STORAGE_KEY, pick(changes, OF_TAB))
   }
 
-  /** From the next start on trust begins at genesis, or where this tab's own chain does. */
+  /**
+   * Discards the link's checkpoint. From the next start, verification begins at genesis or at the
+   * start of this tab's stored chain.
+   */
   forgetCheckpoint(): void {
     if (this.room) this.change({ room: { ...this.room, checkpoint: null } })
   }
 }
 
-/** Every field is checked, the rest is the default. */
+/** Validates every field and uses the default for those that are missing or invalid. */
 function sane(raw: Record<string, unknown>): Stored {
   const flag = (name: 'wasNode' | 'shortcuts' | 'announcements' | 'guided') => (typeof raw[name] === 'boolean' ? raw[name] : DEFAULTS[name])
   const theme = (['auto', 'light', 'dark'] as const).find(t => t === raw.theme) ?? DEFAULTS.theme
@@ -137,12 +160,12 @@ function saneRole(raw: unknown): 'light' | 'full' | null {
 function saneRoom(raw: unknown): Room | null {
   const room = raw as Partial<Room> | null | undefined
   if (typeof room?.networkId !== 'string' || !Array.isArray(room.relays)) return null
-  // What stands in a checkpoint is looked at where it is used: whatever does not name a block is refused there.
+  // The checkpoint is not validated here. The node rejects an invalid checkpoint when it starts.
   const { networkId, relays, checkpoint = null } = room
   return { networkId, relays: relays.filter(relay => typeof relay === 'string'), checkpoint }
 }
 
-/** Whether there is such a family is the simulator's to say. */
+/** Checks only the shape. The simulator decides whether the family exists. */
 function saneRules(raw: unknown): FamilyRules | null {
   const rules = raw as Partial<FamilyRules> | null | undefined
   return typeof rules?.family === 'string' && typeof rules.mode === 'string' ? { family: rules.family, mode: rules.mode } : null

@@ -6,20 +6,20 @@ import type { RtcWire } from '../rtcWire'
 import type { AgentPrograms } from './node/agentPrograms'
 import type { Settings } from './settings.svelte'
 
-/** What the page lends to a session: everything that touches the browser. */
+/** The browser-dependent services that a session needs, injected so that tests can replace them. */
 export interface Surroundings {
   backend: Backend
   bootstrap(): Promise<Bootstrap>
   rtcWire(): Promise<RtcWire | null>
   page: StartOptions['page']
   settings: Settings
-  /** Loads what this browser remembers of agents when a node is started, never before. */
+  /** Loads the stored agent programs. It is not called until a node starts. */
   programs(): Promise<AgentPrograms>
-  /** Asks the browser not to clear this site's data by itself; null where it has no such promise. */
+  /** Asks the browser not to evict this site's data. Null if the browser has no such API. */
   keepData: (() => Promise<boolean>) | null
   seed: number
-  /** A small device, or one that is asked to save data: it starts as a light node. */
+  /** Whether the device is a phone or is set to save data. Such a device starts as a light node. */
   small: boolean
-  /** Family and mode that the address asks for; null: those chosen last. */
+  /** The family and mode in the URL, or null to use those chosen last. */
   rules: FamilyRules | null
 }

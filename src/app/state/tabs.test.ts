@@ -1,4 +1,7 @@
-/** Several tabs of one browser: each writes what was changed in it, hears of the others, and stays what it is. */
+/**
+ * Tests several tabs that share one browser's storage. Each tab writes only its own changes,
+ * receives those of the others and keeps its own identity.
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Hidden } from '../memes/hidden.svelte'
 import { Studio } from '../memes/studio.svelte'
@@ -8,7 +11,10 @@ import { AgentPrograms } from './node/agentPrograms'
 import { Settings } from './settings.svelte'
 import { Workbench } from './workbench.svelte'
 
-/** Collects who listens to the storage of other tabs, as `window` does. @returns tells them that another tab has written */
+/**
+ * Stubs the `storage` event listeners of `window`.
+ * @returns a function that notifies them of a write by another tab
+ */
 function otherTabs(): (key: string) => void {
   const hearing = new Set<(event: { key: string }) => void>()
   vi.stubGlobal('addEventListener', (type: string, hear: (event: { key: string }) => void) => type === 'storage' && hearing.add(hear))
@@ -31,7 +37,7 @@ afterEach(() => {
 })
 
 describe('settings', () => {
-  it('a tab that only watches changes the theme, and the node of the other one comes back after its reload', () => {
+  it('shares a theme change between tabs without overwriting another tab’s node settings', () => {
     const tabs = [fakeStorage(), fakeStorage()]
     const open = (tab: number) => new Settings(browser, '', tabs[tab])
     const [node, watcher] = [open(0), open(1)]
@@ -43,7 +49,7 @@ describe('settings', () => {
     expect(watcher.wasNode).toBe(false)
   })
 
-  it('a tab stays in its room, and the agent that it was, whatever the others do; a new one begins as the last', () => {
+  it('keeps each tab’s room and identity across a reload, and starts a new tab with the latest values', () => {
     const tabs = [fakeStorage(), fakeStorage()]
     const open = (tab: number) => new Settings(browser, '', tabs[tab])
     const room = { networkId: 'ab'.repeat(32), relays: [] }
@@ -54,7 +60,7 @@ describe('settings', () => {
   })
 })
 
-it('agents: what one tab runs does not take away what another one does', () => {
+it('storing one tab’s agent program does not overwrite another tab’s', () => {
   const [one, other] = [new AgentPrograms(browser), new AgentPrograms(browser)]
   const program = (toml: string) => ({ toml, script: null, peers: [] })
   one.remember('a', program('# a'))
@@ -63,7 +69,7 @@ it('agents: what one tab runs does not take away what another one does', () => {
   expect(['a', 'b'].map(id => new AgentPrograms(browser).of(id)?.toml)).toEqual(['# a2', '# b'])
 })
 
-it('the guide goes on from where another tab has come', () => {
+it('the guide picks up progress made in another tab', () => {
   const [one, other] = [new Guide(browser), new Guide(browser)]
   const end = one.follow()
   other.skip('start')
@@ -75,7 +81,7 @@ it('the guide goes on from where another tab has come', () => {
   expect(one.progress).not.toEqual(other.progress)
 })
 
-it('what is hidden in one tab is hidden in all, and stays so', () => {
+it('a meme hidden in one tab stays hidden in all tabs', () => {
   const [one, other] = [new Hidden(browser), new Hidden(browser)]
   one.follow()
   other.hide('a')
@@ -85,7 +91,7 @@ it('what is hidden in one tab is hidden in all, and stays so', () => {
 })
 
 describe('drafts', () => {
-  it('an idle studio takes over the newer meme, writes nothing when it is closed, and gives back its own', () => {
+  it('an idle studio adopts a newer draft, does not overwrite it on closing, and can undo to its own draft', () => {
     const [idle, busy] = [new Studio(browser), new Studio(browser)]
     const before = idle.draft
     busy.change({ caption: 'newer' })
@@ -99,7 +105,7 @@ describe('drafts', () => {
     expect(idle.draft).toBe(before)
   })
 
-  it('what is being drawn here stays', () => {
+  it('a studio with unsaved edits keeps them when another tab writes', () => {
     const [one, other] = [new Studio(browser), new Studio(browser)]
     one.follow()
     one.change({ caption: 'mine' })
@@ -109,7 +115,7 @@ describe('drafts', () => {
     expect(one.draft.caption).toBe('mine')
   })
 
-  it('so does an agent: one step back leads to what was here, however much was typed there', () => {
+  it('one undo restores the local agent draft after any number of edits in another tab', () => {
     const [idle, busy] = [new Workbench(browser), new Workbench(browser)]
     idle.change({ toml: '# mine' }, 'toml')
     idle.follow()

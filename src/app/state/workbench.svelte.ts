@@ -1,6 +1,7 @@
 /**
- * The agent that is being made: one draft, seen by a form, a TOML editor and a script editor. The TOML text is the model; the form reads what it says and writes into it, so the three
- * cannot disagree. Every change can be undone, and the draft outlives a reload.
+ * Holds the agent draft that the form, the TOML editor and the script editor share. The TOML text
+ * is the source of truth, and the form reads from it and writes to it, so the editors cannot
+ * disagree. Changes can be undone, and the draft survives a reload.
  */
 import type { PresetName } from '../../agent/config/presets'
 import { pathOf } from '../../agent/config/schema'
@@ -12,22 +13,22 @@ import type { RememberedProgram } from './node/agentPrograms'
 import { recall, remember, whenWritten } from './remembered'
 
 const STORAGE_KEY = 'quorumble.agentDraft'
-/** Changes that can be taken back. */
+/** Maximum depth of the undo stack. */
 const UNDO_STEPS = 50
-/** Typing within this time is one change, ms. */
+/** Edits of the same kind within this time of each other form one undo step. */
 const SAME_CHANGE_MS = 1500
-/** What the last change is called when another tab made it: many in a row are one. */
+/** The change kind for edits made in another tab. Consecutive ones form one undo step. */
 const ELSEWHERE = 'elsewhere'
-/** Characters of a draft that are kept. */
+/** Longest draft that is restored from storage. */
 const DRAFT_LENGTH = 100_000
 
-/** What an editor marks: a problem of the configuration, or one that the script's syntax has. */
+/** A configuration problem or script syntax error that an editor highlights. */
 export type Marked = Omit<Problem, 'key'>
 
 export interface Draft {
   toml: string
   script: string
-  /** The script is part of the agent. */
+  /** Whether the agent uses the script. */
   scripted: boolean
 }
 
@@ -35,23 +36,28 @@ const EMPTY: Draft = { toml: '', script: '', scripted: false }
 
 export class Workbench {
   draft = $state.raw<Draft>(EMPTY)
-  /** Drafts before this one, newest last. */
+  /** Earlier drafts, oldest first. */
   past = $state.raw<readonly Draft[]>([])
   readonly parsed = $derived(parseConfig(this.draft.toml))
-  /** What the file says, or said before it had problems. */
+  /** The parsed configuration, or the last valid one while the TOML has errors. */
   readonly config = $derived.by(() => (this.#good = this.parsed.config ?? this.#good))
   readonly problems = $derived<readonly Problem[]>(this.parsed.problems)
   readonly sound = $derived(this.parsed.config !== null)
-  /** Was there a draft to come back to? */
+  /** Whether a stored draft was restored. */
   readonly resumed: boolean
   #good: ProducerConfig = parseConfig('').config!
-  /** The file as it was when somebody came to the present control of the form, and as that has left it. */
+  /**
+   * The TOML text when the user entered the current form field, and after that field's latest edit.
+   */
   #control = { before: '', after: '' }
   #lastChange = { kind: '', at: -Infinity }
   readonly #storage: Storage | null
   readonly #now: () => number
 
-  /** @param storage null where it is denied @param now for telling changes apart */
+  /**
+   * @param storage null if access is denied
+   * @param now the clock used to group edits into undo steps
+   */
   constructor(storage: Storage | null, now: () => number = () => Date.now()) {
     this.#storage = storage
     this.#now = now
@@ -60,7 +66,10 @@ export class Workbench {
     this.draft = stored ?? EMPTY
   }
 
-  /** Takes over what is made in another tab; `undo` gives back what was here. @returns ends it */
+  /**
+   * Adopts drafts written by other tabs. `undo` restores the local draft.
+   * @returns a function that stops syncing
+   */
   readonly follow = (): (() => void) =>
     whenWritten(STORAGE_KEY, () => {
       const draft = readStored(this.#storage)
@@ -74,7 +83,7 @@ export class Workbench {
     return this.#storage !== null
   }
 
-  /** @param kind changes of one kind that follow each other closely are one */
+  /** @param kind changes of the same kind in quick succession form one undo step */
   change(change: Partial<Draft>, kind: string): void {
     const next = { ...this.draft, ...change }
     if (next.toml === this.draft.toml && next.script === this.draft.script && next.scripted === this.draft.scripted) return
@@ -98,12 +107,15 @@ export class Workbench {
     remember(this.#storage, STORAGE_KEY, draft)
   }
 
-  /** Somebody has come to a control of the form. */
+  /** Call this when a form field receives the focus, so that `revertEdit` can restore the text. */
   begin(): void {
     this.#control = { before: this.draft.toml, after: this.draft.toml }
   }
 
-  /** The form's way. A value that its key refuses changes nothing. @returns what is wrong with it, or null */
+  /**
+   * Sets a value from the form. An invalid value reverts the field's edit.
+   * @returns the error message, or null if the value is valid
+   */
   set(key: ConfigKey, value: unknown): string | null {
     const text = changeValue(this.draft.toml, this.config, key, value)
     const { problems } = parseConfig(text)
@@ -117,20 +129,25 @@ export class Workbench {
     return null
   }
 
-  /** What is refused in the end was sound at its beginning, as the 2 of `2,5,` or a name that became too long: nobody wanted that. */
+  /**
+   * Undoes the current field's edit. Invalid input often has a valid prefix, such as the `2` of
+   * `2,5,` or the start of an overlong name, and the user did not mean to keep that prefix.
+   */
   takeBack(key: ConfigKey): void {
     const { before, after } = this.#control
     if (this.draft.toml === after) this.change({ toml: before }, pathOf(key))
     this.#control.after = before
   }
 
-  /** What would run. */
+  /** The program that this draft would run. */
   get program(): RememberedProgram {
     const { toml, script, scripted } = this.draft
     return { toml, script: scripted ? script : null, peers: [...this.config.peers] }
   }
 
-  /** Which preset the draft is, to the letter; null: somebody's own. */
+  /**
+   * Returns the preset whose text matches the draft exactly, or null if the draft is customised.
+   */
   presetAmong(files: ReadonlyMap<PresetName, string>): PresetName | null {
     return this.draft.scripted ? null : ([...files].find(([, text]) => text === this.draft.toml)?.[0] ?? null)
   }

@@ -15,8 +15,8 @@ beforeEach(() => {
   now = 0
 })
 
-describe('one draft, three editors', () => {
-  it('what the form sets stands in the file, and what the file says stands in the form', () => {
+describe('editing an agent draft', () => {
+  it('keeps the form and the TOML text in sync in both directions', () => {
     const work = bench()
     work.change({ toml: TEXT }, 'toml')
     expect(work.config.maxTransactions).toBe(9)
@@ -26,14 +26,14 @@ describe('one draft, three editors', () => {
     expect(work.config).toMatchObject({ maxTransactions: 500, blockIntervalMs: 3000 })
   })
 
-  it('a value that its key refuses is told, and changes nothing', () => {
+  it('returns an error for an invalid value and leaves the draft unchanged', () => {
     const work = bench()
     work.change({ toml: TEXT }, 'toml')
     expect(work.set(keyOf('max_transactions'), 0)).toContain('from 1 to 512')
     expect(work.draft.toml).toBe(TEXT)
   })
 
-  it('nor do its beginnings: what was there before somebody came to the control is there again, spelling included', () => {
+  it('restores the exact original text when an edit with a valid prefix ends up invalid', () => {
     const work = bench()
     const spelt = 'block_interval = 4.0 # slow\nname = "Moth"'
     work.change({ toml: spelt }, 'toml')
@@ -48,7 +48,7 @@ describe('one draft, three editors', () => {
     expect(work.draft.toml).toBe(spelt)
   })
 
-  it('what the file became by another way meanwhile is left alone', () => {
+  it('does not revert a field edit if the text has since been changed in another way', () => {
     const work = bench()
     work.begin()
     work.set(keyOf('block_interval'), 2000)
@@ -57,7 +57,7 @@ describe('one draft, three editors', () => {
     expect(work.draft.toml).toBe(TEXT)
   })
 
-  it('while the file has problems, the form keeps what it said before; problems have key and line', () => {
+  it('keeps the last valid configuration while the TOML has errors, and reports their key and line', () => {
     const work = bench()
     work.change({ toml: TEXT }, 'toml')
     expect(work.config.maxTransactions).toBe(9)
@@ -68,8 +68,8 @@ describe('one draft, three editors', () => {
   })
 })
 
-describe('drafts', () => {
-  it('outlive a reload', () => {
+describe('agent drafts', () => {
+  it('survive a reload', () => {
     bench().change({ toml: TEXT, script: 'x', scripted: true }, 'import')
     const again = bench()
     expect(again.resumed).toBe(true)
@@ -77,14 +77,14 @@ describe('drafts', () => {
     expect(again.program).toEqual({ toml: TEXT, script: 'x', peers: [] })
   })
 
-  it('what somebody else wrote into storage is no draft', () => {
+  it('are not restored from malformed or oversized stored data', () => {
     for (const text of ['3', '{', '{"toml":1}', '{"toml":"","script":null}', JSON.stringify({ toml: '#'.repeat(200_000), script: '' })]) {
       items.set('quorumble.agentDraft', text)
       expect(bench().resumed).toBe(false)
     }
   })
 
-  it('are undone change by change; typing is one change', () => {
+  it('undo one change at a time, treating continuous typing as one change', () => {
     const work = bench()
     for (const toml of ['#', '# a', '# ab']) work.change({ toml }, 'toml')
     now = 10_000
@@ -100,7 +100,7 @@ describe('drafts', () => {
     expect(work.draft.toml).toBe('')
   })
 
-  it('are a preset to the letter, or somebody’s own', () => {
+  it('match a preset only if they are identical to it', () => {
     const files = new Map([['basic', TEXT]] as const)
     const work = bench()
     work.change({ toml: TEXT }, 'preset')

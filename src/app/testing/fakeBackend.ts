@@ -1,6 +1,7 @@
 /**
- * A pretended network for tests of the page: some nodes, a chain as long as one asks for, and workers that note what they are told. It knows nothing of consensus; of what a node can tell it
- * has what those tests look at.
+ * Fakes a network and its workers for UI tests. It has a few nodes and a chain of any length, and
+ * its workers record the calls they receive. It runs no consensus and provides only the data that
+ * the tests need.
  */
 import type { LockedFailure, NodeApi, Result, SimApi, SimStart, SimUpdate, StartOptions } from '../../bridge/api'
 import type { Backend, Connection } from '../../bridge/client'
@@ -11,10 +12,13 @@ const INTERVAL_MS = 4000
 const HEIGHT = 10
 const MODES: Record<string, string[]> = { midnight: ['lowestHash', 'leader'], spacetime: ['space'], tomorrow: ['byLot'] }
 
-/** 32 bytes of hex, another for each number below 2³². */
+/** Returns a 32-byte hex string that is distinct for each number below 2³². */
 export const fakeHash = (number: number): string => (Math.imul(number + 1, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0').repeat(8)
 
-/** Its nodes make blocks in turn; each of them is final with the next one. It is seen by the second. */
+/**
+ * A network whose nodes propose in rotation, as seen by its second node. Each block becomes final
+ * when the next one arrives.
+ */
 export class FakeNetwork {
   rules: FamilyRules = { family: 'midnight', mode: 'lowestHash' }
   readonly nodes: { publicKey: string; name: string; mine: boolean; online: boolean }[]
@@ -169,12 +173,12 @@ export class FakeNetwork {
   }
 }
 
-/** The workers of a page, and what it has told them. */
+/** Fakes the page's workers and records the calls made to them. */
 export class FakeWorlds {
   readonly sim = new FakeNetwork(5)
   readonly live = new FakeNetwork(6)
   options: StartOptions | null = null
-  /** Set: `start` fails with this. */
+  /** If set, `start` returns this failure. */
   refuse: Result<Status> | LockedFailure | null = null
   socialWatched = false
   readonly cuts: string[][] = []
@@ -189,7 +193,7 @@ export class FakeWorlds {
     }
   }
 
-  /** The live node has news. */
+  /** Sends an update from the live node. */
   push(): void {
     this.#listener?.({ version: 1, slices: this.live.slices(), events: [], pulses: [], droppedPulses: 0 })
   }
@@ -232,7 +236,7 @@ export class FakeWorlds {
   }
 }
 
-/** Whatever else is asked of it is answered with nothing. */
+/** Builds a connection on which every method missing from `methods` resolves to undefined. */
 function connection<Api extends object>(told: Partial<Api>): Connection<Api> {
   const api = new Proxy(told, { get: (target, name) => (Reflect.get(target, name) as unknown) ?? (async () => undefined) }) as Api
   return { api, onFailure: () => undefined, close: () => undefined }

@@ -8,10 +8,13 @@
   import { answerTo } from './answerTo'
   import WhyStep from './WhyStep.svelte'
 
-  /** The one answer to every "Why?": a sentence, the steps that lead to it, and what helps. It lies over the words, never over the table. */
+  /**
+   * The panel that answers every "Why?" with a summary sentence, the steps behind it and advice. It
+   * opens beside the ring of nodes so that the ring stays visible.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const app = useApp()
-  // What was asked stays the question for as long as the panel is open.
+  // The question is read once and does not change while the panel is open.
   const { about: question, session } = app.overlay.question!
   provideApp({ ...app, session })
   const hash = question.about === 'block' ? question.hash : null
@@ -19,7 +22,9 @@
   let detail = $state.raw<BlockDetail | null>(null)
   let isAsked = $state(false)
   const known = $derived(hash === null ? undefined : session.view.blocks.get(hash))
-  /** Changes when there is more to know of the block. */
+  /**
+   * Changes with the block's status or vote counts, so that the effect fetches its details again.
+   */
   const trigger = $derived(`${known?.status ?? ''}/${known?.notarisedWeight ?? 0}/${known?.finalisedWeight ?? 0}`)
   const answer = $derived(answerTo(question, session, detail))
 

@@ -10,11 +10,11 @@
   import { needed } from './aboutBlock'
   import type { Step } from './answer'
 
-  /** One step of an answer, with everybody who had a part in it. */
+  /** Shows one step of an answer, with the avatars of the nodes involved in it. */
   let { step, detail }: { step: Step; detail: BlockDetail | null } = $props()
   const { session } = useApp()
 
-  /** More would be a wall of faces; the numbers have them all. */
+  /** The most avatars shown for one step. Further nodes are summarised as a count to save space. */
   const FACES = 12
   const SIGN = { done: '✓', missing: '…', later: '' }
   const faces = $derived(step.faces ?? [])
@@ -66,14 +66,14 @@
     gap: var(--gap-4);
     padding-bottom: var(--gap-4);
   }
-  /* From each step to the next. */
+  /* The line that connects each step to the next. */
   li:not(:last-child)::before {
     content: '';
     position: absolute;
     inset: 2.25rem auto 0 calc(1.125rem - 1px);
     border-inline-start: 3px solid var(--line);
   }
-  /* The mark of any step, larger and filled. */
+  /* A larger, filled version of the shared step icon. */
   .mark {
     width: 2.25rem;
     height: 2.25rem;

@@ -1,4 +1,7 @@
-/** Why a block won, why it is not final yet, or why it lost: read off the block, its votes and the line of its height. */
+/**
+ * Explains why a block won, lost or is not final yet, from the block, its votes and the proposer
+ * ranking at its height.
+ */
 import type { BlockDetail, BlockView, FamilyRules, Status } from '../../bridge/views'
 import { byCheckpointText } from '../i18n/finalisedBy'
 import { whyText } from '../i18n/why'
@@ -13,19 +16,22 @@ const text = whyText.block
 
 export interface BlockFacts extends Absence {
   block: BlockView
-  /** Its certificates and who stood in line, as far as this node has them; null: it keeps no blocks. */
+  /**
+   * The block's certificates and ranked proposers, as far as this node has them. Null if the node
+   * stores no blocks.
+   */
   detail: Pick<BlockDetail, 'candidates' | 'notarisation' | 'finalisation'> | null
-  /** The line as it was seen while the round was played. */
+  /** The proposer ranking that this node observed during the round. */
   line: Line | null
   rules: FamilyRules
-  /** The block that became final in the place of this one. */
+  /** The block that became final at this height, if there is one. */
   instead: BlockView | null
   quorum: Status['quorum'] | null
-  /** In a live room the own agent is "you"; in the practice room nobody is. */
+  /** Whether this is a live room. Only then is the user's agent called "you". */
   live: boolean
 }
 
-/** What it takes: more than two thirds of the whole weight. */
+/** Returns the smallest weight that is more than two thirds of `total`. */
 export const needed = (total: number): number => Math.floor((2 * total) / 3) + 1
 
 export function aboutBlock(facts: BlockFacts): Answer {
@@ -60,7 +66,10 @@ export function aboutBlock(facts: BlockFacts): Answer {
 
 const lineOf = ({ detail, line }: BlockFacts) => (detail !== null && detail.candidates.length > 0 ? detail.candidates : (line?.candidates ?? []))
 
-/** Who sent a block, and who stood where. */
+/**
+ * Returns the opening steps of an answer: which nodes proposed a block, and how this proposer
+ * ranked.
+ */
 function stepsBefore(facts: BlockFacts, mine: boolean): Step[] {
   const { block, rules } = facts
   const line = lineOf(facts)
@@ -74,7 +83,7 @@ function stepsBefore(facts: BlockFacts, mine: boolean): Step[] {
   ]
 }
 
-/** The votes of a final block, as its proof has them. */
+/** Returns the step that lists the votes in a final block's finalisation certificate. */
 function counted({ block, detail }: BlockFacts): Step {
   const proof = detail?.finalisation ?? null
   if (proof !== null && proof.height > block.height) return { state: 'done', title: text.countedLater(proof.height), numbers: 'votes' }
@@ -92,7 +101,8 @@ function counted({ block, detail }: BlockFacts): Step {
 function waiting(facts: BlockFacts, first: readonly Step[]): Omit<Answer, 'question'> {
   const { block, quorum } = facts
   const isStuck = quorum !== null && quorum.present < quorum.needed
-  // Ahead of the round that stands still nobody votes, and further ahead nobody knows who would: what counts is who is here now.
+  // Blocks above a stalled round get no votes, and further up their validator set is not even
+  // known. For those blocks, report the weight that is online now.
   const isAhead = quorum !== null && (block.totalWeight === 0 || (block.status === 'tentative' && block.notarisedWeight === 0))
   const all = isAhead ? quorum.weight : block.totalWeight
   const need = needed(all)

@@ -1,4 +1,4 @@
-/** Why this tab's agent votes, or what is missing until it does. */
+/** Explains why this tab's agent votes, or what it still needs before it can. */
 import type { AgentView, ReasonCode, Status } from '../../bridge/views'
 import { whyText } from '../i18n/why'
 import { voteText } from '../logic/voteText'
@@ -12,7 +12,7 @@ export interface MyFacts {
   agents: readonly AgentView[]
 }
 
-/** With these a node neither makes blocks nor votes, whoever counts it among the voters. */
+/** Reasons for which a node neither proposes nor votes, even if it is in the validator set. */
 const SILENT: ReadonlySet<ReasonCode> = new Set<ReasonCode>(['left', 'resting', 'penalised', 'store-doubtful', 'syncing', 'fork'])
 
 export function aboutMe({ status, me, agents }: MyFacts): Answer {

@@ -1,4 +1,4 @@
-/** Why nothing becomes final, and who could change that. */
+/** Explains why no blocks are becoming final, and who can fix that. */
 import type { AgentView, Status } from '../../bridge/views'
 import { pauseText } from '../i18n/pause'
 import { whyText } from '../i18n/why'
@@ -11,9 +11,9 @@ const text = whyText.room
 export interface RoomFacts {
   status: Status
   agents: readonly AgentView[]
-  /** The room has no server: it lives in the tabs of this browser. */
+  /** Whether the room has no server and consists only of this browser's tabs. */
   ownNetwork: boolean
-  /** This person has cut the tab off from everybody. */
+  /** Whether the user has cut this tab off from all peers. */
   isCut: boolean
 }
 
@@ -52,7 +52,10 @@ function withoutVotes({ quorum, room }: Status): Answer {
   }
 }
 
-/** Enough voters are here, and keep silent. */
+/**
+ * Enough validators are online, but they abstain because the authority started a recovery and then
+ * went offline.
+ */
 function afterCall({ status: { reason, room, quorum }, ownNetwork }: RoomFacts): Answer {
   const name = room.authority?.name ?? ''
   return {
@@ -67,7 +70,10 @@ function afterCall({ status: { reason, room, quorum }, ownNetwork }: RoomFacts):
   }
 }
 
-/** A light node sees who is here, and not what they wait for: as a rule whoever could go on for all. */
+/**
+ * A light node knows which validators are online but not why they are stalled. The usual cause is
+ * an offline authority, so the answer names it if there is one.
+ */
 function unseen({ status, agents, ownNetwork }: RoomFacts): Answer {
   const { quorum, room } = status
   const awaited = absentAuthority(room, agents, ownNetwork)
@@ -82,7 +88,10 @@ function unseen({ status, agents, ownNetwork }: RoomFacts): Answer {
   }
 }
 
-/** Who gets the room going again if the missing ones stay away; null while the node still waits for them. */
+/**
+ * Describes who can restart the room if the missing validators do not return. Returns null while
+ * the node still expects them back.
+ */
 function whoCould({ status, agents, ownNetwork }: RoomFacts): string | null {
   const { room } = status
   if (!quorumGone(status) && status.role !== 'light') return ownNetwork ? text.reopen : null

@@ -1,24 +1,30 @@
-/** The form of every answer: a sentence, then the steps that lead to it, and what helps. Numbers wait behind a tap. */
+/**
+ * The structure of a "Why?" answer: a summary sentence, the steps that lead to it, and advice.
+ * Detailed numbers are collapsed until the user opens them.
+ */
 import type { Hex } from '../../bridge/views'
 
-/** Somebody at a step, and what became of them there; null: nothing to say. */
+/** A node shown at a step. `note` is the caption under its avatar, or null for none. */
 export interface Face {
   publicKey: Hex
   name: string
   note: string | null
-  /** Voted, sent a block: what the step is about has been done. */
+  /** Whether the node has done what the step describes, such as voting or proposing. */
   done: boolean
-  /** Reachable from here now. */
+  /** Whether the node is currently reachable from this tab. */
   here: boolean
 }
 
 export interface Step {
-  /** `missing`: this is where it stops. `later`: it follows by itself once that is there. */
+  /** `missing` marks the step that blocks progress. `later` steps follow automatically after it. */
   state: 'done' | 'missing' | 'later'
   title: string
   text?: string
   faces?: readonly Face[]
-  /** Which numbers are behind it: the order at the block's height, or both rounds of its votes. */
+  /**
+   * Which details the step can expand: the proposer ranking (`line`) or both voting phases
+   * (`votes`).
+   */
   numbers?: 'line' | 'votes'
 }
 
@@ -26,6 +32,6 @@ export interface Answer {
   question: string
   sentence: string
   steps: readonly Step[]
-  /** What a person can do about it; null: nothing needs to be done. */
+  /** What the user can do about it, or null if no action is needed. */
   help: string | null
 }

@@ -1,4 +1,7 @@
-/** Brings together what an answer needs. It follows the node, so it goes on being true while somebody reads. */
+/**
+ * Builds the answer to a "Why?" question from the session's live view, so that the answer stays
+ * current while the panel is open.
+ */
 import type { BlockDetail } from '../../bridge/views'
 import type { Session } from '../state/session.svelte'
 import { isCutOff } from '../logic/condition'
@@ -8,7 +11,10 @@ import { aboutRoom } from './aboutRoom'
 import type { Answer } from './answer'
 import type { Question } from './question'
 
-/** @param detail of the block that is asked about, once it is here @returns null while nothing is known of it */
+/**
+ * @param detail The details of the block in question, or null until they have loaded.
+ * @returns Null while the block or the node's status is unknown.
+ */
 export function answerTo(question: Question, { view, live, tab }: Pick<Session, 'view' | 'live' | 'tab'>, detail: BlockDetail | null): Answer | null {
   const { status, agents, me, peers } = view
   const isCut = isCutOff(peers)

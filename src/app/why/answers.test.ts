@@ -6,13 +6,13 @@ import { aboutBlock, type BlockFacts } from './aboutBlock'
 import { aboutMe } from './aboutMe'
 import { aboutRoom } from './aboutRoom'
 
-/** Six nodes; the second is one's own. */
+/** A network of six nodes, of which the second is the user's. */
 const network = new FakeNetwork(6)
 const { agents, status } = network.slices()
 const line: Candidate[] = network.round(8).candidates.map(each => ({ ...each, hash: each.proposer }))
 const signatures = (count: number) => network.nodes.slice(0, count).map(({ publicKey, name }) => ({ voter: publicKey, name, signature: '', heardAt: null }))
 
-describe('why a block stands where it stands', () => {
+describe('explanation of a block’s status', () => {
   const block = { ...network.block(8), proposer: line[0]!.proposer, proposerName: line[0]!.name }
   const detail = {
     candidates: line,
@@ -35,7 +35,7 @@ describe('why a block stands where it stands', () => {
       ...change
     })
 
-  it('says who drew the smallest ticket, how many voted, and that it is final', () => {
+  it('explains a final block by its smallest ticket and its vote count', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
     expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were second.')
@@ -44,23 +44,23 @@ describe('why a block stands where it stands', () => {
     expect(help).toBeNull()
   })
 
-  it('counts the votes of the later block that made it final', () => {
+  it('names the later block whose votes finalised this one', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
     expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe('It became final together with block #10, which builds on it.')
   })
 
-  it('claims nothing about votes that this tab has not seen', () => {
+  it('gives no vote count when this tab has not seen the votes', () => {
     const { steps } = about({ block: { ...block, notarisedWeight: 0, finalisedWeight: 0 }, detail: { ...detail, finalisation: null } })
     expect(steps[2]).toEqual({ state: 'done', title: 'Enough voted for it.', text: expect.stringContaining('no list') })
   })
 
-  it('knows of a light node’s block what its signatures say, and names nobody', () => {
+  it('gives the vote count but lists no voters on a light node', () => {
     const { steps } = about({ detail: null, agents: [] })
     expect(steps.map(({ title }) => title).slice(0, 3)).toEqual(['Moth-42 sent a block.', 'Moth-42 was first in line.', '6 of 6 votes made it final.'])
     expect(steps.some(({ faces }) => faces !== undefined)).toBe(false)
   })
 
-  it('counts the missing votes of a block that waits, and says whom to ask', () => {
+  it('counts the missing votes of a pending block and names the offline validators', () => {
     const away: AgentView[] = agents.map((agent, i) => ({ ...agent, online: i < 4 }))
     const { question, sentence, steps, help } = about({
       block: { ...block, status: 'tentative', notarisedWeight: 4, finalisedWeight: 0 },
@@ -74,13 +74,13 @@ describe('why a block stands where it stands', () => {
     expect(help).toContain('Quill-3 and Otter-61')
   })
 
-  it('asks nobody to wake up while everybody is here', () => {
+  it('gives no advice when a pending block’s validators are all online', () => {
     const { sentence, help } = about({ block: { ...block, status: 'notarised', notarisedWeight: 6, finalisedWeight: 3 } })
     expect(sentence).toBe('2 votes are missing. It takes 5 of 6.')
     expect(help).toBeNull()
   })
 
-  it.each([0, 5])('misses as many votes as the room does where a block waits behind another, its voters known or not: %i', totalWeight => {
+  it.each([0, 5])('reports the room’s missing votes for a block above a stalled round (total weight %i)', totalWeight => {
     const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
     const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
     expect(sentence).toBe('One vote is missing. It takes 4 of 5.')
@@ -88,7 +88,7 @@ describe('why a block stands where it stands', () => {
     expect(about({ block: ahead, quorum: { validators: 5, weight: 5, present: 5, needed: 4 } }).sentence).toContain('by itself')
   })
 
-  it('says whose block took the place of one that lost', () => {
+  it('names the winning block when explaining a block that lost', () => {
     const own = agents.find(({ mine }) => mine)!
     const lost = about({ block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name }, instead: block })
     expect(lost.question).toBe('Why did your block lose?')
@@ -96,7 +96,7 @@ describe('why a block stands where it stands', () => {
     expect(lost.steps.at(-1)!.title).toBe('Moth-42’s block became final in this place.')
   })
 
-  it('says of a maker with two blocks what it did', () => {
+  it('explains that a disqualified proposer signed two different blocks', () => {
     const candidates = line.map((each, i) => ({ ...each, disqualified: i === 0 }))
     expect(about({ block: { ...block, status: 'proposed' }, detail: { ...detail, candidates } as unknown as BlockDetail }).sentence).toContain(
       'two different blocks'
@@ -109,47 +109,47 @@ describe('why a block stands where it stands', () => {
     expect(steps.filter(({ numbers }) => numbers === 'votes')).toEqual([])
   })
 
-  it('calls nobody "you" in the practice room', () => {
+  it('never refers to a node as "you" in the practice room', () => {
     expect(JSON.stringify(about({ live: false }))).not.toMatch(/\byou\b/i)
   })
 })
 
-describe('why nothing becomes final', () => {
+describe('explanation of a stalled room', () => {
   const stuck: Status = { ...status, reasonCode: 'no-quorum', quorum: { validators: 6, weight: 6, present: 3, needed: 5 } }
   const away = agents.map((agent, i) => ({ ...agent, online: i < 3 }))
   const founder = (i: number) => ({ publicKey: agents[i]!.publicKey, name: agents[i]!.name, mine: agents[i]!.mine })
   const about = (authority: Status['room']['authority'], ownNetwork = false) =>
     aboutRoom({ status: { ...stuck, room: { ...stuck.room, authority, carriesOn: false } }, agents: away, ownNetwork, isCut: false })
 
-  it('names the missing votes and whoever could go on without them', () => {
+  it('counts the missing votes and names the authority that could force a restart', () => {
     const { question, sentence, steps, help } = about(founder(0))
     expect([question, sentence]).toEqual(['Why does nothing become final?', '2 votes are missing, because nodes are away.'])
     expect(steps[2]!.text).toBe('Moth-42 opened this room and could force a restart without them, which may lose final blocks.')
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
   })
 
-  it('tells the one who opened the room that it can', () => expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
-  it('waits for whoever opened the room and is away', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is away/))
-  it('leads to another tab where the room lives in one browser', () => expect(about(founder(5), true).help).toContain('open another tab'))
-  it('blames nobody else when this tab was cut off by hand', () => {
+  it('addresses the user directly when the user is the authority', () => expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
+  it('reports that the authority is offline', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is away/))
+  it('suggests opening another tab when the room has no server', () => expect(about(founder(5), true).help).toContain('open another tab'))
+  it('suggests only reconnecting when the user has cut this tab off', () => {
     const { sentence, help, steps } = aboutRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
     expect(sentence).toMatch(/^You cut yourself off/)
     expect(help).toContain('Reconnect')
     expect(JSON.stringify([help, steps])).not.toContain('wake')
   })
-  it('names whoever asked who is here, and went away, where all the others are', () => {
+  it('names the authority that started a recovery and then went offline', () => {
     const called: Status = { ...status, reasonCode: 'called', reason: 'It had just asked.', room: { ...status.room, authority: founder(5) } }
     const { question, sentence, steps, help } = aboutRoom({ status: called, agents, ownNetwork: false, isCut: false })
     expect([question, sentence]).toEqual(['Why does nothing become final?', 'It had just asked.'])
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
     expect(help).toContain('Otter-61')
   })
-  it('asks for the one who can get the room going, and for nobody else: a server opens no page', () => {
+  it('advises restarting an offline authority, or opening a tab if the room has no server', () => {
     expect(about(founder(5)).help).toBe('ask whoever runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
     expect(aboutRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
-  it('tells a phone what it can know: whose absence it is, as a rule, or that it sees no votes', () => {
+  it('names an offline authority on a light node, and otherwise reports that the cause is not visible', () => {
     const light: Status = { ...status, role: 'light', reasonCode: 'light', stalledSince: 1, room: { ...status.room, authority: founder(5), carriesOn: true } }
     const phone = (change: Partial<Status>, online: boolean) =>
       aboutRoom({
@@ -164,43 +164,43 @@ describe('why nothing becomes final', () => {
     expect(phone({}, true)).toMatchObject({ help: null, steps: [{}, { title: expect.stringContaining('cannot be seen') }] })
     expect(phone({ quorum: stuck.quorum }, false).steps[2]!.text).toMatch(/^Otter-61 opened this room and is away/)
   })
-  it('tells since when, and takes no count of one for a rule', () => {
+  it('shows when the stall began, and omits the quorum size for a single validator', () => {
     const noon = new Date(2026, 5, 1, 12, 4).getTime()
     expect(whyText.time(noon, noon + 60_000)).toBe('12:04')
     expect(whyText.time(noon, noon + 86_400_000)).toContain('1 Jun')
     expect(whyText.room.banner('12:04', 1, 1, 1)).toBe('Nothing has become final since 12:04: one vote is missing.')
     expect(whyText.room.banner(null, 2, 5, 6)).toBe('Nothing becomes final: 2 votes are missing. It takes 5 of 6.')
   })
-  it('says that the room is paused, even if enough validators are reachable', () => {
+  it('reports a paused room even if enough validators are reachable', () => {
     const paused = { since: 1, missing: [], newcomers: 0 }
     for (const each of [stuck, status])
       expect(aboutRoom({ status: { ...each, paused }, agents, ownNetwork: false, isCut: false }).sentence).toMatch(/^The room is paused/)
   })
-  it('says that all is well once enough are back', () => {
+  it('reports no problem once enough validators are online', () => {
     const { sentence, steps } = aboutRoom({ status, agents, ownNetwork: false, isCut: false })
     expect(sentence).toMatch(/^No\./)
     expect(steps.every(({ state }) => state === 'done')).toBe(true)
   })
 })
 
-describe('why this tab votes or not', () => {
+describe('explanation of whether this tab votes', () => {
   const me = agents.find(({ mine }) => mine)!
   const about = (change: Partial<Status>) => aboutMe({ status: { ...status, ...change }, me, agents })
 
-  it('follows the way of a newcomer', () => {
+  it('shows a newcomer the height at which it starts voting', () => {
     const { question, sentence, steps } = about({ validator: false, seat: { ...status.seat, votesFrom: 17 } })
     expect(question).toBe('Why do I not vote yet?')
     expect(sentence).toContain('#17')
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
   })
-  it('does not call somebody a voter who is away', () => {
+  it('treats an agent that is marked as away as not voting', () => {
     const { question, sentence } = about({ reasonCode: 'resting', reason: 'This agent says that it is away.', eligible: false })
     expect([question, sentence]).toEqual(['Why do I not vote yet?', 'This agent says that it is away.'])
   })
-  it('says of a light node what it leaves to others, and the way out', () => {
+  it('explains that a light node does not vote and how to change that', () => {
     const { steps, help } = about({ role: 'light', reasonCode: 'light', validator: false, eligible: false })
     expect(steps).toHaveLength(1)
     expect(help).not.toBeNull()
   })
-  it('is content with a voter', () => expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
+  it('marks every step as done for a voting validator', () => expect(about({}).steps.every(({ state }) => state === 'done')).toBe(true))
 })

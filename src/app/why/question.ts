@@ -1,10 +1,12 @@
-/** What "Why?" can stand beside. Its answer is worked out when it is asked, in answers that are loaded then. */
+/**
+ * The subjects that a "Why?" button can ask about. The code that answers is loaded on first use.
+ */
 import type { Hex } from '../../bridge/views'
 
 export type Question =
-  /** A block: why it won, why it is not final yet, or why it lost. */
+  /** Why a block won, lost or is not final yet. */
   | { about: 'block'; hash: Hex }
-  /** This tab's agent: what it may do, and when it votes. */
+  /** Whether this tab's agent can propose and vote, and when it will. */
   | { about: 'me' }
-  /** The room: whether enough voters are here for anything to become final, and who can change that. */
+  /** Whether enough validators are online to finalise blocks, and who can fix it if not. */
   | { about: 'room' }

@@ -1,19 +1,21 @@
-/** Everybody with a vote, and whom to ask when too few of them are here. */
+/** Lists the validators with their online status, and advises the user when too few are online. */
 import type { AgentView, RoomRules } from '../../bridge/views'
 import { whyText } from '../i18n/why'
 import { absentAuthority, presentAndMissing } from '../logic/governance'
 import type { Face } from './answer'
 
-/** Names told; a class that left together would fill the panel. */
+/**
+ * The most names listed in the advice. Without a limit, a whole class leaving would fill the panel.
+ */
 const NAMED = 4
 
 export interface Absence {
   agents: readonly AgentView[]
-  /** This person has cut the tab off: nobody else has to do anything. */
+  /** Whether the user has cut this tab off, in which case only the user needs to act. */
   isCut: boolean
-  /** Null: it is not known who could get the room going. */
+  /** Null if the room's authority is not known yet. */
   room: Pick<RoomRules, 'authority'> | null
-  /** The room has no server: it lives in the tabs of this browser. */
+  /** Whether the room has no server and consists only of this browser's tabs. */
   ownNetwork: boolean
 }
 
@@ -31,7 +33,10 @@ export function missingVoters(absence: Absence): { faces: Face[]; help: string |
   return { faces, help: helpFor(absence) }
 }
 
-/** Where one node can get the room going for all, and is away, it is enough if that one comes back. */
+/**
+ * Returns advice for restoring a quorum. If the authority is offline, the advice names only the
+ * authority, because it can recover the room.
+ */
 function helpFor({ agents, isCut, room, ownNetwork }: Absence): string | null {
   const text = whyText.room
   if (isCut) return text.reconnect

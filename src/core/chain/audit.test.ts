@@ -9,8 +9,8 @@ import { auditBlock } from './audit'
 
 const find = (changes: readonly Change[], ...path: (string | number)[]) => changes.find(change => change.path.join() === path.join())
 
-describe('the audit trail (T082)', () => {
-  it('tells of each step what it has changed, and of nothing else', () => {
+describe('auditBlock', () => {
+  it('reports exactly the fields that each step of a block changed', () => {
     const room = new Room(4)
     const parent = room.tip
     const { networkId, rules } = room.network
@@ -40,7 +40,7 @@ describe('the audit trail (T082)', () => {
     expect(find(end!, 'blocks', 'chain', 'transactions')).toMatchObject({ before: 0n, after: 3n })
   })
 
-  it('all steps together are the difference of the two states; equal states have none', () => {
+  it('covers every difference between the two states, and finds none between equal states', () => {
     const room = new Room(4)
     const parent = room.tip
     room.say(room.meme(0, 'once upon a chain', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()

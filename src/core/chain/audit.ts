@@ -1,4 +1,7 @@
-/** The audit trail of a block: step by step, what it changed. Nothing is written down for it: a block and the state before it say all. */
+/**
+ * Computes a block's audit trail, the state changes made by each step of its execution. The trail
+ * is never stored, because it can be derived from the block and its parent state.
+ */
 import { assert } from '../result'
 import type { Transaction } from '../schema'
 import { beginBlock } from '../state/blockStart'
@@ -9,13 +12,20 @@ import type { WorldState } from '../state/worldState'
 import type { ChainRules } from './execute'
 
 export interface AuditStep {
-  /** What made the changes: what was due at the start, a transaction, or the settlement at the end (rewards, turns, epochs). */
+  /**
+   * The source of the changes: work due at the start of the block, a transaction, or the settlement
+   * at the end (rewards, missed turns, epoch change).
+   */
   readonly part: 'start' | 'transaction' | 'end'
   readonly transaction: Transaction | null
   readonly changes: readonly Change[]
 }
 
-/** @param parent the state before. @param after the state after this very block, which has been executed before */
+/**
+ * Re-executes a valid block and returns the changes made by each step.
+ * @param parent The state before the block.
+ * @param after The state after this block, from an earlier execution.
+ */
 export function auditBlock(
   rules: ChainRules,
   parent: WorldState,

@@ -13,7 +13,10 @@ import type { BlockEntry, Wanted } from './blockTree'
 import { gridFloor, gridTimestamp } from '../families/grid'
 import { checkHeader } from './execute'
 
-/** A branch of `length` blocks on `parent`; `rank` tells branches apart. */
+/**
+ * Adds and executes a branch of `length` blocks on `parent`. Use different ranks to create
+ * different branches.
+ */
 function grow(network: TestNetwork, parent: BlockEntry, length: number, rank = 0): BlockEntry[] {
   const branch: BlockEntry[] = []
   for (let i = 0; i < length; i++) {
@@ -24,7 +27,7 @@ function grow(network: TestNetwork, parent: BlockEntry, length: number, rank = 0
   return branch
 }
 
-/** The same block under a changed header, signed by its proposer. */
+/** Returns a copy of the block with a modified header, signed again by its proposer. */
 function altered(network: TestNetwork, block: BlockEntry, change: Partial<Header>): BlockEntry {
   const header = { ...block.header, ...change }
   const hashBytes = blockHash(network.networkId, header)
@@ -40,8 +43,8 @@ function altered(network: TestNetwork, block: BlockEntry, change: Partial<Header
   }
 }
 
-describe('adding', () => {
-  it('needs the parent, the next height and a place above the final block', () => {
+describe('BlockTree.add', () => {
+  it('requires a known parent and the next height, above the final block', () => {
     const network = createNetwork(4)
     const { tree } = network
     const block = makeBlock(network, tree.final)
@@ -55,7 +58,7 @@ describe('adding', () => {
     expect(tree.size).toBe(2)
   })
 
-  it('a body that comes later completes the entry', () => {
+  it('completes a header-only entry when its body arrives', () => {
     const network = createNetwork(4)
     const block = makeBlock(network, network.tree.final)
     const entry = network.tree.add(block.hashBytes, block.header, block.signature, null, 0)
@@ -64,11 +67,11 @@ describe('adding', () => {
     expect(entry.ok && toHex(network.tree.stateOf(entry.value)!.root)).toBe(toHex(block.header.stateRoot))
   })
 
-  it('several proposals of one height are kept (M035), and no more than the limit (S10)', () => {
+  it('holds several proposals per height, up to the limit (S10)', () => {
     const network = createNetwork(4)
     for (let rank = 0; rank < 4; rank++) addBlock(network.tree, makeBlock(network, network.tree.final, { rank }))
     expect(network.tree.at(1)).toHaveLength(4)
-    // Nobody can say whether these proposers have a rank while their parent's body is missing.
+    // The ranks of these proposers cannot be verified while the parent's body is missing.
     const parent = makeBlock(network, network.tree.final, { timestamp: TEST_TIME + 4000 })
     network.tree.add(parent.hashBytes, parent.header, parent.signature, null, 0)
     const block = makeBlock(network, parent)
@@ -80,7 +83,8 @@ describe('adding', () => {
     expect(add(1000)).toMatchObject({ code: 'height-full' })
     expect(network.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
     expect(add(1000, true), 'what a quorum has voted for is always taken').toMatchObject({ ok: true })
-    // Once the parent has been executed, those without a turn make room one by one, and never the one that has been voted on.
+    // Once the parent is executed, out-of-turn blocks are evicted one by one, and the valid,
+    // executed block stays.
     addBlock(network.tree, parent)
     expect(network.tree.stateOf(network.tree.get(parent.hash)!)).not.toBeNull()
     addBlock(network.tree, block)
@@ -90,7 +94,7 @@ describe('adding', () => {
     expect(network.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT + 1)
   })
 
-  it('one agent that signs hundreds of blocks for a height cannot shut out the blocks of the others', () => {
+  it('accepts an honest block after one proposer has sent hundreds for the same height', () => {
     const network = createNetwork(4)
     const flood = makeBlock(network, network.tree.final, { rank: 3 })
     for (let i = 1; i <= MAX_PROPOSALS_PER_HEIGHT; i++) {
@@ -103,22 +107,25 @@ describe('adding', () => {
   })
 })
 
-describe('a flood of blocks that could be right (R3)', () => {
+describe('eviction under a flood of plausible blocks (R3)', () => {
   const network = () => createNetwork(4)
-  /** By somebody else, on the same parent, in that rank; nobody has its body. */
+  /**
+   * Adds a header without a body, from another proposer, on the same parent and with the given
+   * rank.
+   */
   const headerOnly = ({ networkId, tree }: TestNetwork, block: BlockEntry, number: number, rank: number, turn = 0) => {
     const proposer = taggedHash('liar', u32le(number))
     const header = { ...block.header, proposer, rank, timestamp: block.header.timestamp + turn }
     return tree.add(blockHash(networkId, header), header, block.signature, null, 0)
   }
-  /** Everybody has a turn: nothing but the bounds decides. */
+  /** Makes every proposer's turn valid, so that only the capacity limits apply. */
   const open = (made: TestNetwork): TestNetwork => {
     const family = { ...made.tree.rules.familyOf(made.tree.final.state!), checkTurn: () => null }
     Object.assign(made.tree.rules, { familyOf: () => family })
     return made
   }
 
-  it('two headers each by 128 agents do not keep out the first block of anybody', () => {
+  it('accepts a new proposer\'s first block when 128 agents have filled the height with two headers each', () => {
     const made = open(network())
     const honest = makeBlock(made, made.tree.final, { rank: 3 })
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT / 2; i++) for (const turn of [1, 2]) expect(headerOnly(made, honest, i, 0, turn).ok).toBe(true)
@@ -127,7 +134,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(made.tree.at(1)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
   })
 
-  it('one header each by 256 agents keeps out only what is in a worse rank than all of them', () => {
+  it('accepts a block at a height filled by 256 agents only if it outranks one of their headers', () => {
     const made = open(network())
     const [first, last] = [makeBlock(made, made.tree.final, { rank: 0 }), makeBlock(made, made.tree.final, { rank: 3 })]
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(headerOnly(made, first, i, 1 + (i % 2)).ok).toBe(true)
@@ -141,7 +148,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0, alwaysWanted), 'its own node keeps it').toMatchObject({ ok: true })
   })
 
-  it('what lies elsewhere, executed though it is, takes no room from what is built where a quorum has been', () => {
+  it('accepts a child of a certified block when executed blocks on other parents fill the height', () => {
     const made = open(network())
     const [trunk, ...branches] = [0, 1, 2].map(rank => addBlock(made.tree, makeBlock(made, made.tree.final, { rank }))) as [BlockEntry, ...BlockEntry[]]
     for (const each of [trunk, ...branches]) expect(made.tree.stateOf(each)).not.toBeNull()
@@ -155,7 +162,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(add()).toMatchObject({ code: 'height-full' })
     const isTrunk: Wanted = (_, hash) => hash === trunk.hash
     expect(add(isTrunk)).toMatchObject({ ok: true })
-    // Nor does anything elsewhere ever take its place, though it comes in a better rank.
+    // Blocks on other parents never evict it either, even if they have a better rank.
     expect(made.tree.stateOf(made.tree.get(honest.hash)!)).not.toBeNull()
     const { header, signature } = makeBlock(made, branches[0]!)
     for (const node of [1000, 1001, 1002]) {
@@ -165,7 +172,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(made.tree.get(honest.hash)).toBeDefined()
   })
 
-  it('nor does a hundredfold of executed blocks keep out one that comes before them, and has its turn', () => {
+  it('evicts an executed block for a better-ranked block whose turn is valid', () => {
     const made = network()
     const first = makeBlock(made, made.tree.final, { rank: 0 })
     const last = makeBlock(made, made.tree.final, { rank: 3 })
@@ -179,7 +186,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({ ok: true })
   })
 
-  it('blocks on parents that nobody has executed, with what was built on them, give way to one on a parent that is', () => {
+  it('evicts a block on an unexecuted parent for a block on an executed parent', () => {
     const made = open(network())
     const parents = Array.from({ length: 130 }, (_, i) => {
       const added = headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1)
@@ -196,7 +203,7 @@ describe('a flood of blocks that could be right (R3)', () => {
     expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
   })
 
-  it('one agent has a block on a few parents, not on all (S10)', () => {
+  it('limits the blocks of one proposer across different parents (S10)', () => {
     const made = open(network())
     const parents = Array.from({ length: MAX_PROPOSALS_OF_ONE + 4 }, (_, i) => headerOnly(made, makeBlock(made, made.tree.final, { rank: 1 }), i, 1))
     const [good] = grow(made, made.tree.final, 1) as [BlockEntry]
@@ -208,7 +215,7 @@ describe('a flood of blocks that could be right (R3)', () => {
   })
 })
 
-describe('execution decides validity', () => {
+describe('block validation', () => {
   const network = createNetwork(4)
   const parent = network.tree.final
   const block = makeBlock(network, parent, { transactions: [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 1n)] })
@@ -225,11 +232,11 @@ describe('execution decides validity', () => {
     ['bad-seed', { seed: new Uint8Array(32) }],
     ['bad-vrf', { vrf: new Uint8Array(80) }],
     ['bad-claim', { claim: Uint8Array.of(1) }]
-  ])('%s', (code, change) => {
+  ])('rejects an altered header with %s', (code, change) => {
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, ...change })).toMatchObject({ code })
   })
 
-  it('a proposer without a rank, or with the rank of another', () => {
+  it('rejects a proposer that has no rank or claims another proposer\'s rank', () => {
     const [first, second] = network.rules.familyOf(parent.state!).ranking(parent.state!)
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: second!.publicKey })).toMatchObject({ code: 'bad-rank' })
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, { ...block.header, proposer: new Uint8Array(32) })).toMatchObject({ code: 'bad-rank' })
@@ -237,7 +244,7 @@ describe('execution decides validity', () => {
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, block.header)).toBeNull()
   })
 
-  it('an invalid block stays in the tree for the eye and takes its descendants with it', () => {
+  it('keeps an invalid block for display and treats its descendants as invalid', () => {
     const net = createNetwork(4)
     const good = makeBlock(net, net.tree.final)
     const bad = addBlock(net.tree, altered(net, good, { stateRoot: new Uint8Array(32) }))
@@ -250,7 +257,7 @@ describe('execution decides validity', () => {
     expect(net.tree.stateOf(early)).toBeNull()
   })
 
-  it('a block that was here before its parent turned out to be invalid says so, too', () => {
+  it('invalidates a child that was added before its parent was found invalid', () => {
     const net = createNetwork(4)
     const good = makeBlock(net, net.tree.final)
     const bad = addBlock(net.tree, altered(net, good, { stateRoot: new Uint8Array(32) }))
@@ -259,7 +266,7 @@ describe('execution decides validity', () => {
     expect(early.invalid).toMatchObject({ code: 'invalid-parent' })
   })
 
-  it('a body of the largest number of small transactions fits into a block', () => {
+  it('fits the maximum number of small transactions into a block', () => {
     const transactions = Array.from({ length: MAX_BLOCK_TRANSACTIONS }, (_, nonce) => ({
       ...compose.leave(network.networkId, { ...network.signers[0]!, sign: () => new Uint8Array(64) }, nonce),
       payload: new Uint8Array(40)
@@ -268,24 +275,24 @@ describe('execution decides validity', () => {
   })
 })
 
-describe('R10: timestamps lie on the grid', () => {
+describe('timestamp grid (R10)', () => {
   const network = createNetwork(1)
   const state = network.tree.final.state!
 
-  it('one interval after the parent; after a sleep the present period', () => {
+  it('uses the parent\'s time plus one interval, or the current grid point after a long pause', () => {
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 2000)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 9999)).toBe(TEST_TIME + 8000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME - 50_000), 'a clock that goes slow').toBe(TEST_TIME + 2000)
   })
 
-  it('proposers of one period come to one timestamp (F-15)', () => {
+  it('gives all proposers within one interval the same timestamp', () => {
     for (const offset of [0, 1, 1000, 1999]) expect(gridFloor(TEST_TIME, 2000, TEST_TIME + 10_000 + offset)).toBe(TEST_TIME + 10_000)
   })
 })
 
-describe('ancestors and paths', () => {
-  it('follow the branch of the block', () => {
+describe('BlockTree.isAncestor and BlockTree.path', () => {
+  it('follow only the branch of the given block', () => {
     const network = createNetwork(4)
     const trunk = grow(network, network.tree.final, 3)
     const fork = grow(network, trunk[0]!, 3, 1)
@@ -300,8 +307,8 @@ describe('ancestors and paths', () => {
   })
 })
 
-describe('S2: finality moves forward along one branch', () => {
-  it('finalises ancestors with the block, drops what can never be built upon, and keeps stale siblings for the eye', () => {
+describe('finalisation (S2)', () => {
+  it('finalises a block with its ancestors, and keeps stale blocks only at final heights', () => {
     const network = createNetwork(4)
     const { tree } = network
     const trunk = grow(network, tree.final, 3)
@@ -320,7 +327,7 @@ describe('S2: finality moves forward along one branch', () => {
     expect(tree.add(late.hashBytes, late.header, late.signature, late.transactions, 0)).toMatchObject({ code: 'below-final' })
   })
 
-  it('never goes back or sideways', () => {
+  it('throws when asked to move finality backwards or to another branch', () => {
     const network = createNetwork(4)
     const trunk = grow(network, network.tree.final, 2)
     const fork = grow(network, trunk[0]!, 1, 1)
@@ -329,7 +336,7 @@ describe('S2: finality moves forward along one branch', () => {
     expect(network.tree.final).toBe(trunk[1])
   })
 
-  it('T065: a state that was fetched begins the tree anew; its block, known before or not, is none of those that are dropped', () => {
+  it('restarts from a snapshot block and reports all other unfinalised blocks as dropped', () => {
     const network = createNetwork(4)
     const { tree } = network
     const [first, second, third] = grow(network, tree.final, 3) as [BlockEntry, BlockEntry, BlockEntry]
@@ -339,7 +346,7 @@ describe('S2: finality moves forward along one branch', () => {
     expect([tree.final.hash, tree.size]).toEqual([second.hash, 1])
   })
 
-  it('blocks deeper than KEPT_FINAL_BLOCKS are forgotten (S10)', () => {
+  it('prunes final blocks that are older than the retention window (S10)', () => {
     const network = createNetwork(1)
     for (let i = 0; i < KEPT_FINAL_BLOCKS + 20; i++) network.tree.finalise(grow(network, network.tree.final, 1)[0]!)
     expect(network.tree.size).toBe(KEPT_FINAL_BLOCKS + 1)

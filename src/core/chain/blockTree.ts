@@ -1,6 +1,7 @@
 /**
- * All blocks at and above the oldest kept final one. The tree owns each block's execution result; it is computed once, on demand, on top of
- * its parent's. Knows nothing of votes.
+ * The in-memory tree of blocks, from the oldest retained final block upwards. The tree executes
+ * each block once, on demand, on top of its parent's state, and holds the result. It does not track
+ * votes.
  */
 import { equalBytes, fromHex, hexOf } from '../bytes'
 import { KEPT_FINAL_BLOCKS, MAX_PROPOSALS_OF_ONE, MAX_PROPOSALS_PER_HEIGHT, MAX_TWINS } from '../limits'
@@ -19,27 +20,33 @@ export interface BlockEntry {
   readonly parent: string
   readonly height: number
   readonly signature: Uint8Array
-  /** Null until the body is here. */
+  /** Null until the body has been received. */
   transactions: Transaction[] | null
-  /** Null until executed. */
+  /** The state after this block, or null until the block has been executed. */
   state: WorldState | null
-  /** Why it can never be voted for. */
+  /** The reason the block is invalid and must never be voted for, or null if none is known. */
   invalid: Failure | null
   readonly children: string[]
-  /** When this node first saw it, its own clock. */
+  /** The local time at which this node first saw the block. */
   readonly seenAt: number
-  /** Height of the checkpoint that made it final, if no quorum did. For display only. */
+  /**
+   * The height of the recovery checkpoint that finalised this block, if no quorum did. For display
+   * only.
+   */
   checkpointHeight?: number
 }
 
 const NOBODY: readonly BlockEntry[] = []
 
-/** Whether this block is to be taken whatever room there is. */
+/** Returns whether a block must be accepted regardless of the tree's capacity limits. */
 export type Wanted = (height: number, hash: string) => boolean
 export const alwaysWanted: Wanted = () => true
 const neverWanted: Wanted = () => false
 
-/** What `makeRoom` compares, the first difference decides; more is worse. */
+/**
+ * Orders eviction candidates. Scores are compared lexicographically, and the highest is evicted
+ * first. `share` is the number of competing blocks from the same proposer.
+ */
 type Standing = readonly [unexecuted: number, share: number, rank: number]
 
 function isWorse(a: Standing, b: Standing): boolean {
@@ -50,15 +57,15 @@ function isWorse(a: Standing, b: Standing): boolean {
 export class BlockTree {
   readonly #blocks = new Map<string, BlockEntry>()
   readonly #byHeight = new Map<number, BlockEntry[]>()
-  /** Above the final block, in the order of arrival. */
+  /** The blocks above the final block, in order of arrival. */
   readonly #open = new Set<BlockEntry>()
-  /** The same by height and maker. */
+  /** The unfinalised blocks, indexed by height and then by proposer. */
   readonly #byMaker = new Map<number, Map<string, BlockEntry[]>>()
-  /** The states of blocks that are or were here. */
+  /** The states of recently executed blocks, including blocks that have left the tree. */
   readonly states = new StateCache()
   #final: BlockEntry
 
-  /** @param root the block to start from, with its state: genesis, or the block of a snapshot */
+  /** @param root The block to start from, with its state: genesis or the block of a snapshot. */
   constructor(
     readonly rules: ChainRules,
     root: BlockEntry
@@ -69,7 +76,7 @@ export class BlockTree {
     this.#insert(root)
   }
 
-  /** Newest final block. */
+  /** The newest final block. */
   get final(): BlockEntry {
     return this.#final
   }
@@ -78,12 +85,15 @@ export class BlockTree {
     return this.#blocks.get(hash)
   }
 
-  /** In the order of arrival. The list grows with the next arrival and is replaced when a block leaves: copy it to keep it. */
+  /**
+   * Returns the blocks at a height in order of arrival. The array is appended to in place and is
+   * replaced when a block is removed, so copy it if you need a stable list.
+   */
   at(height: number): readonly BlockEntry[] {
     return this.#byHeight.get(height) ?? NOBODY
   }
 
-  /** Those of one proposer at a height that is not final, in the order of arrival. */
+  /** Returns one proposer's blocks at an unfinalised height, in order of arrival. */
   madeBy({ height, proposer }: Pick<Header, 'height' | 'proposer'>): readonly BlockEntry[] {
     return this.#byMaker.get(height)?.get(hexOf(proposer)) ?? NOBODY
   }
@@ -100,7 +110,7 @@ export class BlockTree {
     return this.#blocks.values()
   }
 
-  /** The highest block that is here, on whatever branch. */
+  /** The greatest height of any block in the tree, on any branch. */
   get top(): number {
     return Math.max(...this.#byHeight.keys())
   }
@@ -110,10 +120,12 @@ export class BlockTree {
   }
 
   /**
-   * Adds a block whose parent is here and whose signature has been verified.
-   * @param isWanted whether a quorum or this node has voted for a block: it is taken although its proposer or its height has used up its room, and it stays. What is
-   * built on such a block, or on the final one, does not wait for the room that blocks elsewhere take.
-   * @returns `unknown-parent`, `below-final`, `bad-height`, `height-full`, `equivocator`, or the entry (also when it is here already)
+   * Adds a block whose parent is in the tree and whose signature has been verified.
+   * @param isWanted Returns whether a quorum or this node has voted for a block. Such a block is
+   *   exempt from the per-proposer and per-height limits and is never evicted. Its children, like
+   *   those of the final block, do not compete for capacity with blocks on other parents.
+   * @returns The new or already existing entry, or the failure `unknown-parent`, `below-final`,
+   *   `bad-height`, `height-full` or `equivocator`.
    */
   add(
     hashBytes: Uint8Array,
@@ -168,10 +180,14 @@ export class BlockTree {
   }
 
   /**
-   * A flood must not keep out the block that counts. First goes what nobody can ever vote for, then what is least likely to be voted for: on a parent that has not been executed, of
-   * whoever has the most blocks here, of the worst rank. What this node has executed stays while something lies on it, or while the newcomer only claims its place. A quorum
-   * brings back what it has voted for.
-   * @returns false: the newcomer is no better than what is here
+   * Evicts one block to make space for a new one, so that a flood cannot shut out the block that
+   * should win.
+   *
+   * Invalid and out-of-turn blocks are evicted first. After those, the victim is the block least
+   * likely to get votes: one on an unexecuted parent, then one from the proposer with the most
+   * blocks, then one with the worst rank. An executed block is spared if it has children or if the
+   * new block's turn is not verified. An evicted block is accepted again if a quorum votes for it.
+   * @returns False if the new block is no better than any block that could be evicted.
    */
   #makeRoom(rivals: readonly BlockEntry[], parent: BlockEntry, header: Header): boolean {
     const useless = rivals.find(entry => entry.state === null && (entry.invalid !== null || this.#isUsurped(entry.parent, entry.header)))
@@ -192,7 +208,9 @@ export class BlockTree {
     return worst.entry !== null && this.#drop(worst.entry)
   }
 
-  /** With all that was built on it: of that nothing has been executed either. */
+  /**
+   * Removes a block and all its descendants. Callers ensure that no descendant has been executed.
+   */
   #drop(entry: BlockEntry): true {
     for (const hash of [...entry.children]) this.#drop(this.#blocks.get(hash)!)
     this.#remove(entry)
@@ -216,8 +234,8 @@ export class BlockTree {
   }
 
   /**
-   * The state after this block; executes it and, first, its ancestors.
-   * @returns null when a body is missing on the way or the block is invalid (then `entry.invalid` says why)
+   * Returns the state after a block, executing the block and any unexecuted ancestors first.
+   * @returns Null if a required body is missing or the block is invalid (see `entry.invalid`).
    */
   stateOf(entry: BlockEntry): WorldState | null {
     if (entry.state !== null) return entry.state
@@ -241,12 +259,15 @@ export class BlockTree {
     const known = executions?.get(step.hash)
     if (known !== undefined) return known
     const result = executeBlock(this.rules, state, parent.hashBytes, step.header, transactions)
-    // Apart from a body that is not the header's, which its hash says nothing about.
+    // Failures of a body that may not belong to the header are not cached, because the same hash
+    // may arrive again with the correct body.
     if (result.ok || (result.code !== 'bad-transaction-root' && result.code !== 'block-too-large')) executions?.set(step.hash, result)
     return result
   }
 
-  /** A block of our own making needs no second execution. */
+  /**
+   * Attaches the state computed while building this node's own block, to avoid executing it again.
+   */
   adoptState(entry: BlockEntry, state: WorldState): void {
     assert(equalBytes(state.root, entry.header.stateRoot), 'adopted state has the promised root')
     entry.state ??= state
@@ -260,7 +281,10 @@ export class BlockTree {
     return at === ancestor
   }
 
-  /** From the block after `from` up to `to`; empty when `to` does not descend from it. */
+  /**
+   * Returns the blocks after `from` up to and including `to`, or an empty array if `to` does not
+   * descend from `from`.
+   */
   path(from: BlockEntry, to: BlockEntry): BlockEntry[] {
     const path: BlockEntry[] = []
     let at: BlockEntry | undefined = to
@@ -272,8 +296,9 @@ export class BlockTree {
   }
 
   /**
-   * S2: moves finality forward. Everything that does not descend from `to`, or lies deeper than KEPT_FINAL_BLOCKS below it, is dropped.
-   * @returns the newly final blocks in order, and the dropped stale ones
+   * Advances finality to `to` (S2). Removes higher blocks that do not descend from it, and blocks
+   * that fall out of the retention window below it.
+   * @returns The newly final blocks in ascending order, and the blocks that became stale.
    */
   finalise(to: BlockEntry): { finals: BlockEntry[]; stale: BlockEntry[] } {
     const finals = this.path(this.#final, to)
@@ -282,13 +307,18 @@ export class BlockTree {
     const stale = [...this.#open].filter(entry => (entry.height > to.height ? !this.isAncestor(to, entry) : entry !== finals.at(entry.height - to.height - 1)))
     for (const entry of this.#open) if (entry.height <= to.height) this.#open.delete(entry)
     for (const { height } of finals) this.#byMaker.delete(height)
-    // Stale blocks at final heights stay in the tree for the eye; those above the final block can never be built upon.
+    // Stale blocks at final heights stay in the tree for display. Stale blocks above the final
+    // block are removed, because they can never be built on.
     for (const entry of stale) if (entry.height > to.height) this.#remove(entry)
     this.#forgetBelow(to.height - KEPT_FINAL_BLOCKS)
     return { finals, stale }
   }
 
-  /** S2: a state that was fetched takes the place of everything here: the tree begins anew at its block, which is final and above all that was. @returns what was unfinalised, without the root where it was known as a block */
+  /**
+   * Replaces the whole tree with the block of a downloaded snapshot (S2). The new root is final and
+   * must be higher than the current final block.
+   * @returns The unfinalised blocks that were dropped, excluding the new root itself.
+   */
   reroot(root: BlockEntry): BlockEntry[] {
     assert(root.state !== null && root.height > this.#final.height, 'the new root has a state and moves finality forward')
     const dropped = [...this.#open].filter(({ hash }) => hash !== root.hash)
@@ -301,7 +331,9 @@ export class BlockTree {
     return dropped
   }
 
-  /** Executed states of blocks below the final one are not needed for anything but pictures. */
+  /**
+   * Removes all blocks below a height, which bounds how many old blocks and states stay in memory.
+   */
   #forgetBelow(height: number): void {
     for (const [at, entries] of this.#byHeight) {
       if (at >= height) continue
@@ -325,7 +357,7 @@ export class BlockTree {
   }
 }
 
-/** The entry a tree starts from: a block that needs no parent, with the state after it. */
+/** Creates the entry that a tree starts from. It carries its own state and needs no parent. */
 export function rootEntry(
   hashBytes: Uint8Array,
   header: Header,
@@ -348,7 +380,10 @@ export function rootEntry(
   }
 }
 
-/** A stand-in header for genesis, so that the first block has a parent like any other. Its "hash" is the network id. */
+/**
+ * Creates a placeholder header for genesis, so that block 1 has a parent like every other block.
+ * The network id serves as its hash.
+ */
 export function genesisHeader(time: number, state: WorldState): Header {
   const zero = new Uint8Array(32)
   return {

@@ -1,6 +1,7 @@
 /**
- * From a parent state and a block to the next state. Building a block and checking one run the very same steps, so they cannot disagree:
- * transactions in their order, fees and reward, then the chain record, and at the end of an epoch the next validator set.
+ * The block state transition. Building and validating a block run the same steps, so they cannot
+ * disagree: the transactions in order, then fees and reward, the next validator set if an epoch
+ * ends, and the chain record.
  */
 import { equalBytes, u32le } from '../bytes'
 import { committee, epochOf, isLastOfEpoch } from '../consensus/validatorSet'
@@ -24,23 +25,29 @@ import { applyTransaction, checkTransaction } from '../state/transactions'
 import { activeAlliances } from '../state/trust'
 import type { StateEdit, WorldState } from '../state/worldState'
 
-/** A chain that has made no block for so many intervals was without a quorum, or alone. */
+/**
+ * A gap of this many block intervals between two blocks is recorded as a healed partition, because
+ * the chain must have lacked a quorum or been isolated.
+ */
 const SILENT_INTERVALS = 15
 
-/** What stays the same for every block of a network. */
+/** The parameters and rules that are the same for every block of a network. */
 export interface ChainRules {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-  /** Which family rules the block after a state. */
+  /** Returns the family that governs the block built on a given state. */
   readonly familyOf: FamilyOf
   readonly vrf: VrfScheme
-  /** Other rules of single transactions in the place of the real ones: for the simulator's deliberate bugs. */
+  /** Overrides the transaction rules. The simulator uses this to inject deliberate bugs. */
   readonly transactions?: TransactionRules
-  /** Results of executions by block hash, where several nodes share a process. A hash covers all that a result depends on. */
+  /**
+   * Execution results shared between nodes that run in one process. They can be keyed by block
+   * hash, because the hash covers every input of the execution.
+   */
   readonly executions?: ExecutionCache
 }
 
-/** What one transaction needs and does. */
+/** The functions that validate and apply a single transaction. */
 export interface TransactionRules {
   readonly check: typeof checkTransaction
   readonly apply: typeof applyTransaction
@@ -48,40 +55,49 @@ export interface TransactionRules {
 
 const TRANSACTION_RULES: TransactionRules = { check: checkTransaction, apply: applyTransaction }
 
-/** The rules of transactions in force. */
+/** Returns the overriding transaction rules if there are any, and otherwise the standard ones. */
 export function transactionRules(rules: ChainRules): TransactionRules {
   return rules.transactions ?? TRANSACTION_RULES
 }
 
-/** `get` and `set` of a bounded map. */
+/** A bounded cache of execution results by block hash. */
 export interface ExecutionCache {
   get(hash: string): Result<WorldState> | undefined
   set(hash: string, result: Result<WorldState>): void
-  /** The state that somebody came to while making this block: no verdict of those who check it. */
+  /**
+   * Reports the state that the proposer computed while building this block. It must not be used as
+   * the validation result for other nodes.
+   */
   made(hash: string, state: WorldState): void
 }
 
-/** Who makes a block: the key, and the proof of its random number that only its secret can give. */
+/** A block's proposer, which can create VRF proofs with its secret key. */
 export interface Author {
   readonly publicKey: Uint8Array
-  /** ECVRF proof for this input (RFC 9381). */
+  /** Returns the ECVRF proof for this input (RFC 9381). */
   prove(alpha: Uint8Array): Uint8Array
 }
 
-/** What the proposer's random number of a height is asked about: nothing that it could choose. */
+/** Returns the VRF input for the next height. It contains nothing that the proposer can choose. */
 function vrfInput(networkId: Uint8Array, parent: WorldState): Uint8Array {
   return taggedHash('vrf', networkId, u32le(parent.height + 1), parent.chain.seed)
 }
 
 /**
- * seed(h) = H("seed", seed(h − 1), VRF output, h). No content of the block enters, so contents cannot be ground, and nobody knows the seed before its
- * proposer shows the proof. A proposer that keeps its block back has one choice between two seeds.
+ * Computes the beacon: seed(h) = H("seed", seed(h − 1), VRF output, h).
+ *
+ * The block's contents are not an input, so a proposer cannot grind them, and other nodes cannot
+ * predict the value before the proposer reveals its proof. By withholding its block, a proposer can
+ * only choose between two values.
  */
 function nextSeed(parent: WorldState, output: Uint8Array): Uint8Array {
   return taggedHash('seed', parent.chain.seed, output, u32le(parent.height + 1))
 }
 
-/** Fees and reward as the family shares them out; the reward comes out of the treasury and the rest of the fees goes into it, so the supply never changes (S6). */
+/**
+ * Pays out fees and the block reward as the family specifies. The reward comes from the treasury
+ * and undistributed fees go into it, so the total supply is constant (S6).
+ */
 function pay(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader, fees: bigint): void {
   const before = edit.treasury
   let left = before + fees
@@ -95,7 +111,11 @@ function pay(edit: StateEdit, rules: ChainRules, parent: WorldState, header: Pla
   edit.treasury = left
 }
 
-/** What a proposer's most generous alliance has promised goes to its members. @returns what was given away */
+/**
+ * Distributes part of the proposer's payout to the other members of its alliance with the highest
+ * reward share.
+ * @returns The total amount distributed.
+ */
 function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bigint {
   const generous = activeAlliances(edit, proposer).sort((a, b) => b.offer.terms.rewardShare - a.offer.terms.rewardShare)[0]
   if (generous === undefined || generous.offer.terms.rewardShare === 0) return 0n
@@ -112,7 +132,10 @@ function shareReward(edit: StateEdit, proposer: AgentRecord, amount: bigint): bi
   return given
 }
 
-/** Whoever let its turn pass pays a little, as far as it can; whoever made the block starts counting anew. */
+/**
+ * Fines each proposer that missed its turn, up to its balance, and resets the missed-turn count of
+ * this block's proposer.
+ */
 function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader): void {
   const missed = rules.familyOf(parent).missed(parent, header)
   for (const publicKey of missed) {
@@ -141,7 +164,10 @@ function closeEpoch(edit: StateEdit, rules: ChainRules, height: number): void {
   edit.decideSets(epochOf(height + 1, epochLength), [...sets.slice(1), following].slice(-(lookahead + 1)))
 }
 
-/** A scheduled configuration begins with its epoch; the family that takes over starts to remember anew. */
+/**
+ * Advances the family's memory. If a scheduled configuration starts with the next epoch, activates
+ * it and initialises the memory of the incoming family instead.
+ */
 function remember(edit: StateEdit, rules: ChainRules, parent: WorldState, header: PlacedHeader): void {
   const { scheduled } = edit
   if (scheduled?.epoch === epochOf(header.height + 1, rules.genesis.epochLength) && isLastOfEpoch(header.height, rules.genesis.epochLength)) {
@@ -185,31 +211,35 @@ function finishBlock(edit: StateEdit, rules: ChainRules, parent: WorldState, pla
 export interface Built {
   header: Header
   transactions: Transaction[]
-  /** Of the encoded transactions. */
+  /** The encoded size of the transaction list. */
   bytes: number
-  /** How many of the candidates were left out because one of the limits was reached, and how many because they cannot be in this block. */
+  /**
+   * The number of candidates left out because a limit was reached (`full`) or because they are
+   * invalid in this block (`rejected`).
+   */
   skipped: { full: number; refused: number }
   state: WorldState
 }
 
-/** What a producer sets itself; the chain's own limits hold beside them. */
+/** A proposer's own limits on the block body. The chain's limits apply as well. */
 export interface BodyLimits {
-  /** Of the encoded list of transactions. */
+  /** The maximum encoded size of the transaction list. */
   maxBytes: number
   maxTransactions: number
 }
 
-/** The chain's own: a full block, header and all. */
+/** The protocol's limits on a block body, which leave space for the header. */
 export const CHAIN_LIMITS: BodyLimits = { maxBytes: MAX_BLOCK_BYTES - BLOCK_HEADROOM_BYTES, maxTransactions: MAX_BLOCK_TRANSACTIONS }
 
-/** An SSZ list of variable parts spends so many bytes on each part's offset. */
+/** The size of the offset that SSZ stores for each element of a list of variable-size items. */
 export const OFFSET_BYTES = 4
 
 /**
- * Makes a block on `parent`. Takes candidates in the given order, those that pass and fit under both limits (one that does not fit is skipped, and later ones are still
- * considered); one whose nonce is not its turn yet is tried again after the others.
- * @param turn what the family gave this author on `parent`
- * @param timestamp that of the turn (`Family.timestamp`)
+ * Builds a block on `parent` from the candidates, in the given order. A candidate that is invalid
+ * or does not fit is skipped, and later ones are still considered. A candidate with a nonce gap is
+ * retried after the others.
+ * @param turn The turn that the family assigned to this author on `parent`.
+ * @param timestamp The timestamp of that turn (see `Family.timestamp`).
  */
 export function buildBlock(
   rules: ChainRules,
@@ -238,7 +268,7 @@ export function buildBlock(
   return { header: { ...placed, stateRoot: state.root }, transactions, bytes, skipped, state }
 }
 
-/** Applies what fits and passes, in order. */
+/** Applies, in order, the candidates that are valid and fit within the limits. */
 function fill(context: TransactionContext, { check, apply }: TransactionRules, candidates: readonly Transaction[], { maxBytes, maxTransactions }: BodyLimits) {
   const transactions: Transaction[] = []
   const skipped = { full: 0, refused: 0 }
@@ -268,7 +298,7 @@ function fill(context: TransactionContext, { check, apply }: TransactionRules, c
   return { transactions, bytes, skipped }
 }
 
-/** Everything about a header that its parent's state decides. No execution. */
+/** Validates a header against its parent's state, without executing the body. */
 export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: Uint8Array, header: Header): Failure | null {
   if (header.height !== parent.height + 1) return fail('bad-height')
   if (!equalBytes(header.parent, parentHash)) return fail('bad-parent')
@@ -279,14 +309,17 @@ export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: U
   return equalBytes(header.seed, nextSeed(parent, output)) ? null : fail('bad-seed')
 }
 
-/** @returns what a transaction of the next block is checked against, on the block with this hash */
+/**
+ * Returns the context for validating a transaction for the child of the block with this state and
+ * hash.
+ */
 export function nextContext({ genesis, networkId }: ChainRules, state: WorldState, hash: Uint8Array): TransactionContext {
   return { state: begunOn(state, hash), height: state.height + 1, genesis, networkId }
 }
 
 /**
- * R3: runs the body before anyone votes for it.
- * @returns the state after the block, or the first rule that it breaks
+ * Validates and executes a block. A validator must do this before it votes (R3).
+ * @returns The state after the block, or the first rule violation.
  */
 export function executeBlock(
   rules: ChainRules,

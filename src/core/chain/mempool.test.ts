@@ -28,8 +28,8 @@ const distinct = fc.uniqueArray(
   { selector: ({ from, nonce }) => `${from}/${nonce}`, maxLength: 40 }
 )
 
-describe('order (M014)', () => {
-  it('is total and the same in whatever order the transactions came', () => {
+describe('Mempool ordering', () => {
+  it('produces the same order regardless of the order of arrival', () => {
     fc.assert(
       fc.property(distinct, fc.nat(), (drawn, turn) => {
         const transactions = drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))
@@ -46,7 +46,7 @@ describe('order (M014)', () => {
     )
   })
 
-  it('is by fee per byte, then by id', () => {
+  it('sorts by descending fee per byte, then by id', () => {
     fc.assert(
       fc.property(distinct, drawn => {
         const ordered = filled(drawn.map(({ from, nonce, fee, size }) => make(from, nonce, fee, size))).ordered()
@@ -64,8 +64,8 @@ describe('order (M014)', () => {
   })
 })
 
-describe('admission', () => {
-  it('once only; another with the same nonce replaces it if it pays more per byte', () => {
+describe('Mempool admission', () => {
+  it('rejects duplicates, and replaces a transaction with the same nonce only for a higher fee per byte', () => {
     const pool = new Mempool()
     expect(pool.add(make(1, 0, 5n))).toBeNull()
     expect(pool.add(make(1, 0, 5n))).toMatchObject({ code: 'duplicate' })
@@ -76,7 +76,7 @@ describe('admission', () => {
     expect(pool.has(idOf(make(1, 0, 5n)))).toBe(false)
   })
 
-  it('of one sender no more than its share, and replacing needs no room (S10)', () => {
+  it('enforces the per-sender limit but still allows replacements (S10)', () => {
     const pool = filled(Array.from({ length: MAX_MEMPOOL_PER_SENDER }, (_, nonce) => make(1, nonce)))
     expect(pool.add(make(1, MAX_MEMPOOL_PER_SENDER))).toMatchObject({ code: 'mempool-sender-full' })
     expect(pool.add(make(1, 3, 9n))).toBeNull()
@@ -84,7 +84,7 @@ describe('admission', () => {
     expect(pool.add(make(2, 0))).toBeNull()
   })
 
-  it('when full, the worst makes room for a better one, and a worse one is refused (S10)', () => {
+  it('when full, evicts the lowest-paying transaction for a better one and rejects a worse one (S10)', () => {
     const pool = filled(Array.from({ length: MAX_MEMPOOL_TRANSACTIONS }, (_, i) => make(Math.floor(i / 50), i % 50, BigInt(i + 1000))))
     expect(pool.size).toBe(MAX_MEMPOOL_TRANSACTIONS)
     expect(pool.add(make(7, 50, 1n))).toMatchObject({ code: 'mempool-full' })
@@ -94,7 +94,7 @@ describe('admission', () => {
     expect(pool.has(idOf(worst))).toBe(false)
   })
 
-  it('R9: whoever has a seat keeps its part of a full pool, which pays nothing, and no more than that', () => {
+  it('reserves each member an equal share of a full pool for transactions without a fee (R9)', () => {
     const members = new Set([1000, 1001].map(number => toHex(sender(number))))
     const pool = new Mempool({ transactions: 200, perSender: 150 }, () => members)
     for (const transaction of [make(1000, 0), ...Array.from({ length: 199 }, (_, i) => make(Math.floor(i / 64), i % 64, 1000n))]) pool.add(transaction)
@@ -109,8 +109,8 @@ describe('admission', () => {
   })
 })
 
-describe('book-keeping', () => {
-  it('any sequence of adding, removing and pruning leaves all views of the pool in agreement', () => {
+describe('Mempool indexes', () => {
+  it('stays consistent under any sequence of additions, removals and pruning', () => {
     const steps = fc.array(
       fc.record({
         act: fc.constantFrom('add', 'add', 'add', 'remove', 'prune'),
@@ -138,7 +138,7 @@ describe('book-keeping', () => {
     )
   })
 
-  it('the next nonce is the first that is free', () => {
+  it('returns the first unused nonce as the next nonce', () => {
     const pool = filled([make(1, 4), make(1, 5), make(1, 7)])
     expect(pool.nextNonce(sender(1), 4)).toBe(6)
     expect(pool.nextNonce(sender(1), 7)).toBe(8)
@@ -147,8 +147,8 @@ describe('book-keeping', () => {
   })
 })
 
-describe('P028: a producer may make it smaller', () => {
-  it('what is too much goes at once, the worst-paying first, and better ones still find room', () => {
+describe('Mempool resizing and arrival order', () => {
+  it('evicts the lowest-paying transactions when it shrinks, and still admits better ones', () => {
     const pool = new Mempool()
     for (let i = 0; i < 200; i++) pool.add(make(i, 0, BigInt(i)))
     pool.resize(100)
@@ -163,7 +163,7 @@ describe('P028: a producer may make it smaller', () => {
     expect(pool.size).toBe(MIN_MEMPOOL_TRANSACTIONS)
   })
 
-  it('arrived() is the order of arrival', () => {
+  it('lists transactions in order of arrival', () => {
     const transactions = [make(1, 0, 1n), make(2, 0, 9n), make(3, 0, 5n)]
     expect(filled(transactions).arrived()).toEqual(transactions)
   })

@@ -1,6 +1,7 @@
 /**
- * Transactions that wait for a block. Bounded in all and per sender; the order is total (fee per byte descending, then id), so that nodes with
- * the same transactions build the same list.
+ * The pool of transactions waiting for a block, bounded both overall and per sender. Transactions
+ * are totally ordered (by descending fee per byte, then by id), so nodes with the same transactions
+ * build the same list.
  */
 import { hexOf } from '../bytes'
 import { MAX_MEMPOOL_PER_SENDER, MAX_MEMPOOL_TRANSACTIONS } from '../limits'
@@ -13,11 +14,11 @@ interface Waiting {
   readonly id: string
   readonly transaction: Transaction
   readonly sender: string
-  /** Fee in milli-units per 1,000 bytes. */
+  /** The fee per 1,000 encoded bytes, in milli-units. */
   readonly feeRate: bigint
 }
 
-/** What of a transaction the order looks at, the same in every mempool that holds this very object. */
+/** Caches the sort keys of each transaction object, shared by all mempools in the process. */
 const known = new WeakMap<Transaction, Waiting>()
 
 function waiting(transaction: Transaction): Waiting {
@@ -34,10 +35,13 @@ function before(a: Waiting, b: Waiting): number {
   return a.id < b.id ? -1 : 1
 }
 
-/** A producer's own limit may make the pool smaller, but one sender's transactions always find room, the node's own among them. */
+/**
+ * The smallest capacity that a proposer may configure. It always leaves space for all transactions
+ * of one sender, such as the node itself.
+ */
 export const MIN_MEMPOOL_TRANSACTIONS = MAX_MEMPOOL_PER_SENDER
 
-/** How many transactions wait at most: all together, and of one sender. */
+/** The maximum number of pending transactions, overall and per sender. */
 export interface MempoolLimits {
   readonly transactions: number
   readonly perSender: number
@@ -48,15 +52,18 @@ const NOTHING: readonly Waiting[] = []
 
 export class Mempool {
   readonly #byId = new Map<string, Waiting>()
-  /** Oldest first. */
+  /** Each sender's entries, oldest first. */
   readonly #bySender = new Map<string, readonly Waiting[]>()
   #ordered: Waiting[] | null = null
   #capacity: number
-  /** Null: to be counted anew. */
+  /** Cached value of `maxSenderCount`, or null if it must be recomputed. */
   #largestShare: number | null = null
   readonly #members: () => ReadonlySet<string>
 
-  /** @param members public keys (hex) of those who have a seat; asked for only while the pool is full */
+  /**
+   * @param members Returns the public keys (hex) of the senders that have a reserved quota. It is
+   *   called only when transactions may have to be evicted.
+   */
   constructor(
     readonly limits: MempoolLimits = { transactions: MAX_MEMPOOL_TRANSACTIONS, perSender: MAX_MEMPOOL_PER_SENDER },
     members: () => ReadonlySet<string> = () => NOBODY
@@ -69,7 +76,10 @@ export class Mempool {
     return this.#capacity
   }
 
-  /** How many may wait here; what is too much goes at once. Kept between MIN_MEMPOOL_TRANSACTIONS and the pool's own limit. */
+  /**
+   * Sets the capacity, clamped between MIN_MEMPOOL_TRANSACTIONS and the pool's limit, and evicts
+   * any excess immediately.
+   */
   resize(capacity: number): void {
     this.#capacity = Math.min(this.limits.transactions, Math.max(MIN_MEMPOOL_TRANSACTIONS, capacity))
     const members = this.#members()
@@ -77,7 +87,7 @@ export class Mempool {
       for (const { id, sender } of [...this.#sorted()].reverse()) if (this.size > this.#capacity && !(spares && this.#hasPart(sender, members))) this.remove(id)
   }
 
-  /** Most transactions that wait of one sender. */
+  /** The largest number of pending transactions from any one sender. */
   get largestShare(): number {
     return (this.#largestShare ??= Math.max(0, ...Array.from(this.#bySender.values(), ({ length }) => length)))
   }
@@ -90,7 +100,10 @@ export class Mempool {
     return this.#byId.has(id)
   }
 
-  /** A second transaction with the same sender and nonce replaces the first only if it pays more per byte. */
+  /**
+   * Adds a transaction. It replaces a pending one with the same sender and nonce only if it pays
+   * more per byte.
+   */
   add(transaction: Transaction): Failure | null {
     const entry = waiting(transaction)
     const { id, sender } = entry
@@ -124,12 +137,12 @@ export class Mempool {
     this.#ordered = null
   }
 
-  /** Best first. */
+  /** Returns the transactions by descending fee per byte. */
   ordered(): Transaction[] {
     return this.#sorted().map(entry => entry.transaction)
   }
 
-  /** Oldest first, as they came here. */
+  /** Returns the transactions oldest first. */
   arrived(): Transaction[] {
     return [...this.#byId.values()].map(entry => entry.transaction)
   }
@@ -138,7 +151,7 @@ export class Mempool {
     return (this.#ordered ??= [...this.#byId.values()].sort(before))
   }
 
-  /** The next free nonce of a sender whose nonce on chain is `onChain`. */
+  /** Returns the sender's first unused nonce at or above its on-chain nonce. */
   nextNonce(sender: Uint8Array, onChain: number): number {
     const taken = new Set(this.of(sender).map(({ nonce }) => nonce))
     let nonce = onChain
@@ -154,20 +167,26 @@ export class Mempool {
     return this.#bySender.get(sender) ?? NOTHING
   }
 
-  /** Drops what can never be included any more. */
+  /** Removes the transactions that `isDead` reports can never be included. */
   prune(isDead: (transaction: Transaction) => boolean): void {
     for (const entry of [...this.#byId.values()]) if (isDead(entry.transaction)) this.remove(entry.id)
   }
 
   /**
-   * R9: a member of the sets keeps an equal part of the pool whatever others pay: the heartbeats that keep its seat pay nothing, and whoever has a few keys and some money could otherwise keep them out.
-   * @param more transactions of this sender beside those that wait
+   * Returns whether the sender is a member within its quota (R9). Each member has an equal share of
+   * the pool regardless of fees. The heartbeats that maintain membership pay no fee, so an attacker
+   * with a few funded keys could otherwise crowd them out.
+   * @param extra Additional transactions of this sender to count on top of its pending ones.
    */
   #hasPart(sender: string, members: ReadonlySet<string>, more = 0): boolean {
     return members.has(sender) && this.#lineOf(sender).length + more <= Math.max(1, Math.floor(this.#capacity / members.size))
   }
 
-  /** The worst-paying of those that are nobody's part. */
+  /**
+   * Evicts the lowest-paying transaction that no member's quota protects, provided that `entry`
+   * sorts before it or is itself protected.
+   * @returns Whether a transaction was evicted.
+   */
   #evictFor(entry: Waiting): boolean {
     const members = this.#members()
     const worst = this.#sorted().findLast(({ sender }) => !this.#hasPart(sender, members))

@@ -1,4 +1,7 @@
-/** What a block has to hold before all else, when not everything that waits fits. A choice of whoever makes the block: no rule of validity rests on it. */
+/**
+ * Decides which transactions go into a block first when not all pending ones fit. This is a
+ * proposer policy; block validity does not depend on it.
+ */
 import { hexOf, toHex } from '../bytes'
 import { weighted } from '../consensus/validatorSet'
 import { MAX_VALIDATORS } from '../limits'
@@ -10,15 +13,19 @@ import type { WorldState } from '../state/worldState'
 import { CHAIN_LIMITS, OFFSET_BYTES } from './execute'
 import type { BodyLimits } from './execute'
 
-/** They keep the validator sets what they should be, and pay nothing. */
+/** Duties are the transactions that keep the validator sets accurate. They pay no fee. */
 const DUTIES: ReadonlySet<number> = new Set([TX_HEARTBEAT, TX_SHARES, TX_EVIDENCE, TX_VOTE_EVIDENCE])
 
 const holders = new WeakMap<WorldState, ReadonlySet<string>>()
 
 /**
- * Public keys (hex) of all sets that are decided by now, and of those who would be in one if they gave a sign of life: who was away for an hour must be able to come back, or the one
- * who pays outlives them one by one. The first that ever came, whom no crowd of new keys can push out, and the last that were here, when the first are long gone.
- * @param state of a final block, or of one to build on
+ * Returns the public keys (hex) of the senders whose duties have priority: the members of all
+ * decided validator sets, and agents that would qualify if they sent a heartbeat.
+ *
+ * Absent agents must be able to return, or a fee-paying attacker could outlast the validators one
+ * by one. Two groups of them are included: the earliest registered, whom a flood of new keys cannot
+ * displace, and the most recently active, in case the earliest have left.
+ * @param state The state of a final block or of a block to build on.
  */
 export function seatHolders(state: WorldState, { membership }: Pick<Genesis, 'membership'>): ReadonlySet<string> {
   let known = holders.get(state)
@@ -34,11 +41,13 @@ export function seatHolders(state: WorldState, { membership }: Pick<Genesis, 'me
 }
 
 /**
- * R9: a seat is kept by heartbeats. In the order of fees one member could fill every block, silence all others, and be the whole set two epochs later. So each member has an equal share of the block for
- * what leads up to its duties, whoever was silent longest first.
- * @param candidates in the order in which they are tried
- * @param state of the parent
- * @returns the same list where everything fits
+ * Moves members' duties to the front of the candidate list (R9). Membership depends on heartbeats,
+ * so under pure fee ordering one member could fill every block, censor the others and become the
+ * whole set two epochs later. Each member therefore gets an equal share of the block for its duties
+ * and the transactions that precede them. The member with the oldest heartbeat goes first.
+ * @param candidates The transactions in the order in which they would be tried.
+ * @param state The parent block's state.
+ * @returns The reordered list, or `candidates` itself if everything fits.
  */
 export function seatsFirst(
   candidates: readonly Transaction[],
@@ -55,7 +64,8 @@ export function seatsFirst(
   const own = new Map<string, Transaction[]>()
   for (const transaction of candidates) {
     const sender = hexOf(transaction.sender)
-    // What a tentative block holds waits on, until that block is final.
+    // Transactions already included in a tentative block stay in the mempool until that block is
+    // final, so skip used nonces.
     if (!members.has(sender) || transaction.nonce < (state.agent(transaction.sender)?.nonce ?? 0)) continue
     const known = own.get(sender)
     if (known === undefined) own.set(sender, [transaction])
@@ -71,7 +81,11 @@ export function seatsFirst(
 
 const sizeOf = (transaction: Transaction): number => Transaction.value_serializedSize(transaction) + OFFSET_BYTES
 
-/** Of one sender: everything up to the last duty that its share holds. A duty waits for the nonces before it; one that is next goes however small the share is. */
+/**
+ * Returns one sender's transactions, in nonce order, up to the last duty that fits in its share. A
+ * duty needs the transactions with earlier nonces, but a duty with the next nonce is included
+ * however small the share is.
+ */
 function upToDuties(transactions: readonly Transaction[], share: { bytes: number; count: number }): Transaction[] {
   const inTurn = [...transactions].sort((a, b) => a.nonce - b.nonce).slice(0, share.count)
   let bytes = 0

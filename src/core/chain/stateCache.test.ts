@@ -7,7 +7,7 @@ import { HOT_STATES, StateCache } from './stateCache'
 import type { WorldState } from '../state/worldState'
 
 describe('StateCache', () => {
-  it('T046, T047, T077, F-27: finds the state of each fork by its root, also of blocks that the tree has forgotten', () => {
+  it('finds the state of each fork by its root, even after the tree has pruned the block', () => {
     const network = createNetwork(3)
     const { tree } = network
     const grow = (parent: BlockEntry, rank = 0): BlockEntry => {
@@ -25,7 +25,7 @@ describe('StateCache', () => {
     expect({ hits: tree.states.hits, misses: tree.states.misses }).toEqual({ hits: 3, misses: 1 })
   })
 
-  it('holds HOT_STATES; the one not used for longest goes', () => {
+  it('evicts the least recently used state when it exceeds HOT_STATES', () => {
     const states = new StateCache()
     const at = (number: number) => ({ root: Uint8Array.of(number >> 8, number & 255) }) as WorldState
     for (let i = 0; i < HOT_STATES; i++) states.put(at(i))

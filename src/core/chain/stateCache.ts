@@ -1,17 +1,21 @@
 /**
- * Hot states by their root: never by height, which means another state on each fork. States share what they have in common, so one more costs
- * what its block has changed. Whoever asks for an older block or a proof under an older root finds the state here instead of replaying from a snapshot.
+ * An LRU cache of recent states, which serves requests for older blocks and proofs without a replay
+ * from a snapshot. It is keyed by state root, because a height has a different state on each fork.
+ * States share unchanged data, so each additional one costs only what its block changed.
  */
 import { toHex } from '../bytes'
 import type { WorldState } from '../state/worldState'
 
-/** Some minutes of a room's history, and all forks of it, beyond the blocks that the tree keeps. */
+/**
+ * The maximum number of cached states. It covers a few minutes of history, including forks, which
+ * is more than the block tree retains.
+ */
 export const HOT_STATES = 256
 
 export class StateCache {
   hits = 0
   misses = 0
-  /** The one used last comes last. */
+  /** Ordered from least to most recently used. */
   readonly #states = new Map<string, WorldState>()
 
   get size(): number {

@@ -4,7 +4,7 @@ import { toHex } from '../bytes'
 import { validatorSet } from '../state/worldState'
 import { Ballot } from './ballot'
 
-it('R4, R12: holds what a map by voter would, also of voters whom the set of its first vote does not know', () => {
+it('Ballot behaves like a map keyed by voter, including for voters outside its initial set (R4, R12)', () => {
   for (let seed = 1; seed <= 100; seed++) {
     const random = new Random(seed)
     const keys = Array.from({ length: 8 }, () => random.bytes(32))

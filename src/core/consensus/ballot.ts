@@ -1,26 +1,36 @@
-/** The votes of one kind for one block. Every node counts every vote of the room, so they lie in rows by the voter's seat and in no map of their own. */
+/**
+ * Collects the votes of one kind for one block. Every node counts every vote in the room, so votes
+ * are held in arrays indexed by voter, which is cheaper than a map per block.
+ */
 import { hexOf } from '../bytes'
 import { memo } from '../memo'
 import type { Vote } from '../schema'
 import type { ValidatorSet } from '../state/worldState'
 import { byVoter } from './certificates'
 
-/** By ascending key, as a certificate wants them. */
+/** Numbers the members of a set by ascending public key, the order that a certificate requires. */
 const seatsOf = memo((weights: ValidatorSet['weights']) => new Map([...weights.keys()].sort().map((voter, seat) => [voter, seat])))
 
 export class Ballot {
-  /** In the order in which they came. */
+  /** The votes in order of arrival. */
   readonly votes: Vote[] = []
-  /** By the sets that they were counted under. */
+  /** The total weight of the votes, each weighted by the set under which it was counted. */
   weight = 0
   readonly #seats: ReadonlyMap<string, number>
-  /** Where the vote of each seat stands among all. */
+  /** Maps each voter index to the position of that voter's vote in `votes`. */
   readonly #places: (number | undefined)[]
-  /** Of the first vote, and of each one from then on: small numbers take half the room. */
+  /**
+   * The arrival time of the first vote. Arrival times are stored as offsets from it, because small
+   * integers take half the memory.
+   */
   readonly #since: number
   readonly #times: number[] = []
 
-  /** @param set of the first vote. A voter of another one (R12) has no seat, and is looked for. @param now this node's clock, ms */
+  /**
+   * @param set The validator set of the first vote. Voters from another set (R12) have no index and
+   *   are found by linear search.
+   * @param now The local time in ms.
+   */
   constructor(set: ValidatorSet, now: number) {
     this.#seats = seatsOf(set.weights)
     this.#places = new Array<undefined>(this.#seats.size)
@@ -31,7 +41,10 @@ export class Ballot {
     return this.votes.length
   }
 
-  /** @param voter hex. @returns -1: it has not voted */
+  /**
+   * @param voter The voter's public key in hex.
+   * @returns The position of its vote in `votes`, or -1 if it has not voted.
+   */
   #placeOf(voter: string): number {
     const seat = this.#seats.get(voter)
     return seat === undefined ? this.votes.findIndex(vote => hexOf(vote.voter) === voter) : (this.#places[seat] ?? -1)
@@ -45,7 +58,7 @@ export class Ballot {
     return this.votes[this.#placeOf(voter)]
   }
 
-  /** @param voter hex, of somebody who has not voted here */
+  /** @param voter The voter's public key in hex. It must not have a vote in this ballot yet. */
   add(vote: Vote, voter: string, weight: number, now: number): void {
     const seat = this.#seats.get(voter)
     if (seat !== undefined) this.#places[seat] = this.votes.length
@@ -55,16 +68,17 @@ export class Ballot {
   }
 
   /**
-   * When a vote came in: for people, who see a quorum gather. Nothing that decides reads it. A vote carries no time of its own: what a voter says of its clock nobody could check, and two votes
-   * that differ in nothing else would be two messages.
-   * @returns this node's clock, ms; null: it has not been counted here
+   * Returns when a vote arrived, so that the UI can show a quorum forming. No consensus rule reads
+   * it. Votes carry no timestamp, because it could not be verified and would turn otherwise
+   * identical votes into distinct messages.
+   * @returns The local time in ms, or null if this voter's vote has not been counted.
    */
   cameAt(voter: string): number | null {
     const time = this.#times[this.#placeOf(voter)]
     return time === undefined ? null : this.#since + time
   }
 
-  /** By ascending voter. */
+  /** Returns the votes sorted by the voters' public keys. */
   inOrder(): readonly Vote[] {
     const seated: Vote[] = []
     for (const place of this.#places) if (place !== undefined) seated.push(this.votes[place]!)

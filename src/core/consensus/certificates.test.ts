@@ -16,11 +16,11 @@ const setOf = (n: number, weights: number[] = []) =>
   )
 const block = (fill: number, height = 1) => ({ height, hashBytes: new Uint8Array(32).fill(fill) })
 
-/** Strictly more than two thirds of n, counted out by hand. */
+/** The smallest weight strictly above two thirds of n, indexed by n and calculated by hand. */
 const LEAST = [0, 1, 2, 3, 3, 4, 5, 5, 6, 7, 7]
 
-describe('quorum: strictly more than two thirds of the registered weight (M006, F-11, D-23)', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('n = %i', n => {
+describe('quorum threshold', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('requires strictly more than two thirds of %i validators', n => {
     const least = LEAST[n]!
     expect(quorumWeight(n)).toBe(least)
     for (let weight = 0; weight <= n; weight++) expect(isQuorum(weight, n)).toBe(weight >= least)
@@ -29,22 +29,22 @@ describe('quorum: strictly more than two thirds of the registered weight (M006, 
     expect(checkCertificate(certificateFor(network, signers.slice(0, least - 1), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
   })
 
-  it('weights count, not heads, and the whole registered weight is the measure, not what was received (F-02)', () => {
+  it('counts weight rather than signers, measured against the total weight of the set', () => {
     const set = setOf(4, [7, 1, 1, 1])
     expect(set.total).toBe(10)
     expect(checkCertificate(certificateFor(network, [signers[0]!], block(1)), set)).toBeNull()
     expect(checkCertificate(certificateFor(network, signers.slice(1, 4), block(1)), set)).toMatchObject({ code: 'certificate-weight' })
   })
 
-  it('two quorums share more than a third of the weight', () => {
+  it('makes any two quorums overlap in more than a third of the weight', () => {
     for (let n = 1; n <= 200; n++) expect(3 * (2 * quorumWeight(n) - n)).toBeGreaterThan(n)
   })
 })
 
-describe('S3: a certificate holds distinct members of the set of its height', () => {
+describe('certificate validation (S3)', () => {
   const good = certificateFor(network, signers.slice(0, 3), block(1))
 
-  it('signers ascend and every signature is over kind, height and hash', () => {
+  it('sorts signers by key, and each signature covers the kind, height and hash', () => {
     for (let i = 1; i < good.signatures.length; i++) expect(compareBytes(good.signatures[i - 1]!.voter, good.signatures[i]!.voter)).toBeLessThan(0)
     expect(certificateChecks(network.networkId, good).every(check => verifyZip215(check))).toBe(true)
     for (const wrong of [
@@ -56,13 +56,13 @@ describe('S3: a certificate holds distinct members of the set of its height', ()
     }
   })
 
-  it('a stranger spoils it, even beside a quorum', () => {
+  it('rejects a certificate with a non-member signer, even if the members form a quorum', () => {
     const mixed = certificateFor(network, signers.slice(0, 5), block(1))
     expect(certificateWeight(mixed, setOf(4))).toBeNull()
     expect(checkCertificate(mixed, setOf(4))).toMatchObject({ code: 'certificate-stranger' })
   })
 
-  it('nobody counts twice and there is one order only', () => {
+  it('rejects duplicate or unsorted signers', () => {
     const [a, b, c] = good.signatures as [(typeof good.signatures)[0], (typeof good.signatures)[0], (typeof good.signatures)[0]]
     for (const signatures of [
       [a, a, b],
@@ -74,18 +74,18 @@ describe('S3: a certificate holds distinct members of the set of its height', ()
     expect(inspectCertificate(good)).toBeNull()
   })
 
-  it('unknown kinds and an empty list', () => {
+  it('rejects unknown vote kinds and an empty signer list', () => {
     for (const kind of [0, 3, 255]) expect(inspectCertificate({ ...good, kind })).toMatchObject({ code: 'bad-vote-kind' })
     expect(checkCertificate({ ...good, signatures: [] }, setOf(1))).toMatchObject({ code: 'certificate-weight' })
   })
 })
 
-describe('tally of one height', () => {
+describe('RoundRecord vote counting', () => {
   const set = setOf(4)
   const count = (record: RoundRecord, signer: number, fill: number, kind = VOTE_NOTARISE, isKnown = false) =>
     record.count(voteFor(network, signers[signer]!, block(fill), kind), set, { get: () => (isKnown ? {} : undefined) }, 0)
 
-  it('votes for other hashes do not count (F-13, M046): four votes, two and two, are no quorum', () => {
+  it('counts votes per block hash, so a two-two split of four votes is not a quorum', () => {
     const record = new RoundRecord(1)
     expect([count(record, 0, 1), count(record, 1, 1), count(record, 2, 2), count(record, 3, 2)]).toEqual([null, null, null, null])
     expect(record.weightOf(VOTE_NOTARISE, toHex(block(1).hashBytes))).toBe(2)
@@ -94,7 +94,7 @@ describe('tally of one height', () => {
     expect(checkCertificate(certificate as never, set)).toBeNull()
   })
 
-  it('a duplicate is told and changes nothing (M050)', () => {
+  it('reports a duplicate vote and does not count it', () => {
     const record = new RoundRecord(1)
     expect(count(record, 0, 1)).toBeNull()
     for (let i = 0; i < 5; i++) expect(count(record, 0, 1)).toBe('duplicate')
@@ -102,21 +102,21 @@ describe('tally of one height', () => {
     expect(record.weightOf(VOTE_NOTARISE, toHex(block(1).hashBytes))).toBe(2)
   })
 
-  it('notarisations and finalisations are counted apart', () => {
+  it('counts notarisations and finalisations separately', () => {
     const record = new RoundRecord(1)
     for (const signer of [0, 1]) count(record, signer, 1)
     expect(count(record, 2, 1, VOTE_FINALISE)).toBeNull()
     expect(record.weightOf(VOTE_FINALISE, toHex(block(1).hashBytes))).toBe(1)
   })
 
-  it('a certificate is made once', () => {
+  it('creates a certificate only once per block', () => {
     const record = new RoundRecord(1)
     const made = [0, 1, 2].map(signer => count(record, signer, 1)).at(-1)
     record.notarisations.set(toHex(block(1).hashBytes), made as never)
     expect(count(record, 3, 1)).toBeNull()
   })
 
-  it('one voter cannot fill the memory with hashes (S10)', () => {
+  it('limits the number of unknown block hashes that one voter can introduce (S10)', () => {
     const record = new RoundRecord(1)
     for (let i = 0; i < MAX_HASHES_PER_VOTER; i++) expect(count(record, 0, i + 1)).toBeNull()
     expect(count(record, 0, 200)).toBe('too-many')
@@ -125,13 +125,13 @@ describe('tally of one height', () => {
     expect(count(record, 0, 200), 'a hash that others brought costs nothing more').toBeNull()
   })
 
-  it('R3: votes for blocks that are here all count: free keys in the first ranks may have made an honest node notarise more than the bound', () => {
+  it('counts votes for known blocks beyond that limit, because an honest node may notarise that many (R3)', () => {
     const record = new RoundRecord(1)
     for (let i = 0; i < 2 * MAX_HASHES_PER_VOTER; i++) expect(count(record, 0, i + 1, VOTE_NOTARISE, true)).toBeNull()
     expect(count(record, 0, 200)).toBe('too-many')
   })
 
-  it('fewer than a third of the members cannot crowd out the hash that the others vote for', () => {
+  it('forms a certificate while fewer than a third of the members flood other hashes', () => {
     const members = Array.from({ length: 64 }, (_, i) => ({ publicKey: new Uint8Array(32).fill(i + 1), weight: 1 }))
     const large = validatorSet(0, members)
     const cast = (member: number, hash: number) =>
@@ -157,7 +157,7 @@ describe('tally of one height', () => {
     expect(certificate).toMatchObject({ kind: VOTE_NOTARISE })
   })
 
-  it('what is made of votes by voter is sorted by voter', () => {
+  it('sorts votes by voter when it builds a certificate from a map', () => {
     const votes = new Map([...signers.slice(0, 4)].reverse().map(signer => [toHex(signer.publicKey), voteFor(network, signer, block(1))]))
     expect(inspectCertificate(makeCertificate(VOTE_NOTARISE, 1, block(1).hashBytes, votes))).toBeNull()
   })

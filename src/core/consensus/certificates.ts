@@ -1,4 +1,4 @@
-/** R4, R9: what makes a certificate, checked against the validator set of its height and of no other. */
+/** Builds certificates and checks them against the validator set of their own height (R4, R9). */
 import { compareBytes, hexOf } from '../bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 import { memo } from '../memo'
@@ -10,7 +10,10 @@ import { voteBytes } from '../signing'
 import { isQuorum } from '../state/worldState'
 import type { ValidatorSet } from '../state/worldState'
 
-/** What can be said without the set: kind, and signers that ascend (so that each counts once, S3). */
+/**
+ * Performs the checks that need no validator set. The vote kind must be valid, and the signers must
+ * be strictly ascending so that each counts once (S3).
+ */
 export function inspectCertificate(certificate: Certificate): Failure | null {
   if (certificate.kind !== VOTE_NOTARISE && certificate.kind !== VOTE_FINALISE) return fail('bad-vote-kind')
   for (let i = 1; i < certificate.signatures.length; i++) {
@@ -25,15 +28,21 @@ export function certificateChecks(networkId: Uint8Array, certificate: Certificat
   return certificate.signatures.map(({ voter, signature }) => ({ publicKey: voter, message, signature }))
 }
 
-/** What it takes of a validator set to weigh a signer. */
+/** The part of a validator set that is needed to look up a signer's weight. */
 export interface Members {
   weights: Pick<ValidatorSet['weights'], 'get'>
 }
 
-/** A certificate is weighed at the door and again by the rules, nearly always by the same set. */
+/**
+ * A certificate's weight is computed on receipt and again by the consensus rules, almost always
+ * against the same set, so the last result is cached.
+ */
 const weighed = new WeakMap<Certificate['signatures'], { weights: Members['weights']; weight: number }>()
 
-/** Weight of the signers that are members; a stranger's signature makes the whole certificate invalid. */
+/**
+ * Returns the total weight of the signers, or null if any signer is not a member, which invalidates
+ * the whole certificate.
+ */
 export function certificateWeight({ signatures }: Certificate, { weights }: Members): number | null {
   const known = weighed.get(signatures)
   if (known?.weights === weights) return known.weight
@@ -47,7 +56,10 @@ export function certificateWeight({ signatures }: Certificate, { weights }: Memb
   return weight
 }
 
-/** S3. Signatures have been verified by ingress. */
+/**
+ * Checks that the signers form a quorum of the set (S3). Ingress has already verified the
+ * signatures.
+ */
 export function checkCertificate(certificate: Certificate, set: ValidatorSet): Failure | null {
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'signed by someone outside the validator set of that height')
@@ -58,12 +70,12 @@ export const byVoter = (votes: Iterable<Vote>): Vote[] => [...votes].sort((a, b)
 
 const entryOf = memo(({ voter, signature }: Vote) => ({ voter, signature }))
 
-/** @param votes of members, by ascending voter, a quorum of them */
+/** @param votes The votes of a quorum of members, sorted by voter. */
 export function certificateOf(kind: number, height: number, hash: Uint8Array, votes: readonly Vote[]): Certificate {
   return { kind, height, hash, signatures: votes.map(entryOf) }
 }
 
-/** The same of votes in any order. */
+/** Like `certificateOf`, but accepts the votes in any order. */
 export function makeCertificate(kind: number, height: number, hash: Uint8Array, votes: ReadonlyMap<string, Vote>): Certificate {
   return certificateOf(kind, height, hash, byVoter(votes.values()))
 }

@@ -1,4 +1,4 @@
-/** What the rules of a round want done: the node performs it, and tells them what came of it. */
+/** The actions that the consensus rules emit. The node performs them and feeds the results back. */
 import type { BlockEntry } from '../chain/blockTree'
 import type { Turn } from '../families/family'
 import type { Certificate, Vote } from '../schema'
@@ -6,7 +6,7 @@ import type { ValidatorSet } from '../state/worldState'
 import type { Rest } from './rest'
 import type { VoteRow } from './voteGuard'
 
-/** `store`: make the promise durable, then sign and send it (R6). */
+/** For `store`, the node must persist the vote record before it signs and sends the vote (R6). */
 export type ConsensusAction =
   | { do: 'propose'; parent: BlockEntry; turn: Turn; tentative: boolean }
   | { do: 'store'; row: VoteRow; entry: BlockEntry }
@@ -15,5 +15,5 @@ export type ConsensusAction =
   | { do: 'evidence'; first: BlockEntry; second: BlockEntry }
   | { do: 'voteEvidence'; first: Vote; second: Vote }
   | { do: 'leaked'; height: number; set: ValidatorSet }
-  /** R13: an anchor has ended this node's rest. */
+  /** A recovery checkpoint has ended this node's abstention (R13). */
   | { do: 'restEnded'; rest: Rest }

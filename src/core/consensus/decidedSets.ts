@@ -1,7 +1,7 @@
 /**
- * R9: the validator set of each height, as far as final blocks have decided it. A set is named some
- * epochs before its own begins, by the state of a final block; so nobody votes in an epoch whose
- * set could still turn out to be another one.
+ * Tracks the validator sets that final blocks have decided (R9). The state of a final block fixes
+ * each set a few epochs before it takes effect, so a validator never votes in an epoch whose set
+ * could still change.
  */
 import { KEPT_EPOCHS } from '../limits'
 import type { ValidatorSet } from '../state/worldState'
@@ -12,14 +12,17 @@ export class DecidedSets {
 
   constructor(readonly epochLength: number) {}
 
-  /** @returns null while the block that decides the set of this height is not final here */
+  /**
+   * Returns the set for a height, or null if the block that decides it is not yet final on this
+   * node.
+   */
   at(height: number): ValidatorSet | null {
     return this.#byEpoch.get(epochOf(height, this.epochLength)) ?? null
   }
 
   /**
-   * @param sets what a new final block decides: the set of its own epoch, then those of the next
-   * ones
+   * Records the sets decided by a new final block and discards those of old epochs.
+   * @param sets The set of the current epoch, followed by those of the next epochs.
    */
   learn(sets: readonly ValidatorSet[]): void {
     for (const set of sets) this.#byEpoch.set(set.epoch, set)

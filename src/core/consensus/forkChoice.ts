@@ -1,20 +1,23 @@
 /**
- * Which block a node builds on and shows as the head, where several would do (docs/PROTOCOL.md,
- * "Fork choice"). The rounds say which blocks are notarised; here is the order between blocks of
- * one height, and the way up a tentative chain while the round has no quorum.
+ * Chooses the block that a node builds on and shows as its head (see "Fork choice" in
+ * docs/PROTOCOL.md). The rounds determine which blocks are notarised. This file orders the blocks
+ * of one height and finds the tip of the tentative chain while the round has no quorum.
  */
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
 import type { Family } from '../families/family'
 
-/** Whether a time has come by this node's clock. */
+/** Returns whether this node's clock has reached the given time. */
 export type HasCome = (time: number) => boolean
 
-/** The family that ruled when this block was made. */
+/** Returns the family that was in force when this block was proposed. */
 export function familyAt(tree: BlockTree, entry: BlockEntry): Family {
   return tree.rules.familyOf((tree.get(entry.parent) ?? tree.final).state!)
 }
 
-/** R10: a block may be one slot ahead of a node's clock, and does not count before that. */
+/**
+ * Returns the time from which a block is considered. A block may be at most one slot ahead of the
+ * node's clock (R10).
+ */
 export function countsFrom(entry: BlockEntry, parent: BlockEntry): number {
   return entry.header.timestamp - parent.state!.config.slotMs
 }
@@ -26,12 +29,14 @@ export function childrenOf(tree: BlockTree, parent: BlockEntry): BlockEntry[] {
 export class ForkChoice {
   constructor(readonly tree: BlockTree) {}
 
-  /** Sorts blocks of one height: the family's order (R1), then the smaller hash. */
+  /**
+   * Compares blocks of one height by the family's order (R1), breaking ties by the smaller hash.
+   */
   readonly bestFirst = (a: BlockEntry, b: BlockEntry): number => familyAt(this.tree, a).compare(a.header, b.header) || (a.hash < b.hash ? -1 : 1)
 
   /**
-   * The end of the deepest valid branch on this block; equally deep ones are told apart where they
-   * part.
+   * Returns the tip of the deepest valid branch on this block. Between equally deep branches, the
+   * one with the better block at the fork wins.
    */
   deepestOn(from: BlockEntry, hasCome: HasCome): BlockEntry {
     const depths = this.#depthsOn(from, hasCome)
@@ -43,7 +48,7 @@ export class ForkChoice {
     }
   }
 
-  /** How many valid blocks lie on each one, in its longest branch. */
+  /** Maps each block's hash to the length of the longest valid branch built on it. */
   #depthsOn(from: BlockEntry, hasCome: HasCome): ReadonlyMap<string, number> {
     const newestFirst: BlockEntry[] = []
     for (const queue = [from]; queue.length > 0;) {
@@ -57,7 +62,10 @@ export class ForkChoice {
     return depths
   }
 
-  /** A chain that was made in advance counts block by block, as the time of each comes (R10). */
+  /**
+   * Returns the valid children whose time has been reached, best first. A chain built in advance
+   * therefore takes effect only one block at a time (R10).
+   */
   #validChildren(parent: BlockEntry, hasCome: HasCome): BlockEntry[] {
     return childrenOf(this.tree, parent)
       .filter(entry => hasCome(countsFrom(entry, parent)) && this.tree.stateOf(entry) !== null)

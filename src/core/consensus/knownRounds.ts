@@ -1,7 +1,7 @@
 /**
- * What a node knows about the rounds above its final block: votes and certificates that count, the
- * sets that they count by, and the blocks that are proven by them. Everything that comes in has
- * been verified. What follows from it is decided in rankedRounds.ts.
+ * Holds what a node knows about the rounds above its final block: votes, certificates, the
+ * validator sets that they are counted against, and which blocks are certified. All inputs have
+ * already been verified. The rules that act on this knowledge are in rankedRounds.ts.
  */
 import { hexOf, toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -27,9 +27,11 @@ export class KnownRounds {
   protected readonly pendingAnchor = new PendingAnchor()
   protected readonly forks: ForkChoice
   protected readonly leak: Leak
-  /** What has to be done, in order; the rules add to it and hand it out. */
+  /**
+   * Pending actions, in order. The rules append to this list, and `advance` returns and clears it.
+   */
   protected actions: ConsensusAction[] = []
-  /** Something that the rules look at has changed since they last looked. */
+  /** Whether an input of the rules has changed since they were last evaluated. */
   protected dirty = true
   readonly #selfHex: string
 
@@ -48,28 +50,32 @@ export class KnownRounds {
     return this.book.at(height)
   }
 
-  /** Like `record`, without making one. */
+  /** Like `record`, but does not create a missing record. */
   peek(height: number): RoundRecord | undefined {
     return this.book.peek(height)
   }
 
-  /** Something that the rules look at has changed: a body has arrived, a promise is on the disk. */
+  /**
+   * Requests a re-evaluation of the rules, for example after a body arrives or a vote record is
+   * persisted.
+   */
   touch(): void {
     this.dirty = true
   }
 
-  // ------------------------------------------------------------------------------------- who votes
+  // -------------------------------------------------------------------------------- validator sets
 
   /**
-   * R9: the validator set of a height, or null while the block that decides it is not final here.
+   * Returns the validator set of a height, or null if the block that decides it is not yet final on
+   * this node (R9).
    */
   setAt(height: number): ValidatorSet | null {
     return this.sets.at(height) ?? this.leak.setAt(height)
   }
 
   /**
-   * The set by which votes for this block count: that of its height, or on a leaking branch (R12)
-   * the branch's own.
+   * Returns the set against which votes for this block are counted. This is the set of its height
+   * or, during an inactivity leak (R12), the set of its branch.
    */
   #setFor(height: number, hash: string): ValidatorSet | null {
     return this.leak.after === 0 || this.sets.at(height) !== null ? this.setAt(height) : this.leak.setFor(height, hash)
@@ -83,11 +89,11 @@ export class KnownRounds {
     this.sets.learn(this.pendingAnchor.setsAfter(final))
   }
 
-  // --------------------------------------------------------------------------------- what comes in
+  // ---------------------------------------------------------------------------------------- inputs
 
   /**
-   * R3: a second block of one proposer on one parent disqualifies it for the round, and both
-   * together are evidence.
+   * Registers a new block. If its proposer already has another block on the same parent, emits both
+   * as evidence of equivocation (R3).
    */
   noteBlock(entry: BlockEntry): void {
     this.dirty = true
@@ -95,7 +101,11 @@ export class KnownRounds {
     if (rival !== undefined) this.actions.push({ do: 'evidence', first: rival, second: entry })
   }
 
-  /** @param now this node's clock, for people to see. @returns why the vote does not count, or null */
+  /**
+   * Counts a verified vote.
+   * @param now The local time, recorded for display only.
+   * @returns The reason the vote was not counted, or null if it was.
+   */
   addVote(vote: Vote, now = 0): Failure | null {
     if (vote.height <= this.tree.final.height) return BELOW_FINAL
     const hash = hexOf(vote.hash)
@@ -115,7 +125,10 @@ export class KnownRounds {
     return null
   }
 
-  /** @returns why the certificate does not count, or null */
+  /**
+   * Records a verified certificate.
+   * @returns The reason it was not recorded, or null if it was.
+   */
   addCertificate(certificate: Certificate): Failure | null {
     if (certificate.height <= this.tree.final.height) return BELOW_FINAL
     const set = this.#setFor(certificate.height, toHex(certificate.hash))
@@ -131,35 +144,41 @@ export class KnownRounds {
   }
 
   /**
-   * A certificate read back from the store: that of the final block proves it to those who are one
-   * behind.
+   * Restores a certificate from storage. The final block's certificate is retained too, because
+   * peers that are one block behind need it.
    */
   restoreCertificate(certificate: Certificate): void {
     if (certificate.height === this.tree.final.height && toHex(certificate.hash) === this.tree.final.hash) this.keep(certificate)
     else this.addCertificate(certificate)
   }
 
-  /** A promise read back from the store at a start. */
+  /** Restores one of this node's vote records from storage at start-up. */
   restore(row: VoteRow): void {
     this.dirty = true
     const record = this.record(row.height)
     if (row.kind === 'propose') record.proposedOn.add(row.parent)
     else if (row.kind === 'notarise') record.promised.add(row.hash)
     else record.finalisePromise = row.hash
-    // A vote where no certain set reaches was given by a branch's own: everything below it has been
-    // left (R12).
+    // A vote at a height with no decided set was cast during an inactivity leak, so the node had
+    // already abandoned all lower rounds (R12).
     if (this.leak.after > 0 && row.kind !== 'propose' && this.sets.at(row.height) === null) this.leak.closeBelow(row.height)
   }
 
-  // -------------------------------------------------------------------------------- what is proven
+  // ------------------------------------------------------------------------------ certified blocks
 
-  /** The block is final, or has a certificate, and has been executed: a parent to build on. */
+  /**
+   * Returns whether a block can be built on, which means that it is the final block or is notarised
+   * and executes successfully.
+   */
   isNotarised(entry: BlockEntry): boolean {
     if (entry === this.tree.final) return true
     return entry.height > this.tree.final.height && (this.peek(entry.height)?.notarisations.has(entry.hash) ?? false) && this.tree.stateOf(entry) !== null
   }
 
-  /** Blocks of a height that the next round may build on, best rank first, then smaller hash. */
+  /**
+   * Returns the blocks of a height that the next round may build on, ordered by rank and then by
+   * hash.
+   */
   notarisedAt(height: number): BlockEntry[] {
     const { final } = this.tree
     if (height <= final.height) return height === final.height ? [final] : []
@@ -173,8 +192,8 @@ export class KnownRounds {
   }
 
   /**
-   * A quorum has notarised or finalised this block, or this node has voted for it: it has to be
-   * here.
+   * Returns whether the tree must hold this block, because a quorum has notarised or finalised it
+   * or this node has voted for it.
    */
   readonly isWanted = (height: number, hash: string): boolean => {
     const record = this.peek(height)
@@ -182,14 +201,17 @@ export class KnownRounds {
   }
 
   /**
-   * A certificate that shows this block to be a fit parent: notarised or final; null on a tentative
-   * chain and for genesis.
+   * Returns the notarisation or finalisation certificate that makes this block a valid parent, or
+   * null for tentative blocks and genesis.
    */
   parentProof(entry: BlockEntry): Certificate | null {
     return this.peek(entry.height)?.proofOf(entry.hash) ?? null
   }
 
-  /** Weight that has notarised or finalised a block, as counted here. */
+  /**
+   * Returns the voting weight that this node has counted for a block, and the total weight of the
+   * set.
+   */
   weights(entry: BlockEntry): { notarised: number; finalised: number; total: number } {
     const set = this.setAt(entry.height)
     const record = this.peek(entry.height)
@@ -198,7 +220,7 @@ export class KnownRounds {
   }
 }
 
-// Made once: most messages that do not count are of these kinds.
+// These failures account for most ignored messages, so they are allocated only once.
 const BELOW_FINAL = fail('below-final')
 const NOT_A_MEMBER = fail('not-a-member')
 const DUPLICATE = fail('duplicate')

@@ -1,8 +1,8 @@
 /**
- * R12, the inactivity leak: how a room goes on by itself when more than a third of it never comes
- * back. Once a tentative chain has grown by `leakAfter` heights, votes above it count by the set
- * that the branch's own state names, in which those who have been silent on it are no longer
- * members.
+ * The inactivity leak (R12), which lets a room resume without an authority when more than a third
+ * of its weight never returns. Once a tentative chain has grown by `leakAfter` heights, votes above
+ * it are counted against the set in that branch's own state, which no longer includes the members
+ * that were inactive on the branch.
  */
 import { fromHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -10,35 +10,34 @@ import { AGENT_LEFT } from '../schema'
 import type { ValidatorSet, WorldState } from '../state/worldState'
 
 /**
- * So many tentative blocks lie on the one at which a branch begins to decide about its votes:
- * everybody who is there has it by then.
+ * A leak starts at a block only when this many tentative blocks are built on it. By then every
+ * connected node has received the block.
  */
 const LEAK_BURIAL = 2
 /**
- * Nodes leak at different heights when one knows of a final block more than another, and a
- * certificate from before the stall may come after the leak: so many heights do not matter.
+ * Tolerance for the height at which a leak starts. Nodes can disagree on it when one knows of more
+ * final blocks than another, or when a certificate from before the stall arrives late.
  */
 const LEAK_SLACK = 8
 
 export class Leak {
   /**
-   * The height whose tentative blocks are fit parents here, until something above it is final; 0:
-   * none.
+   * The height whose tentative blocks are accepted as parents until a higher block is final, or 0
+   * if no leak is in progress.
    */
   #height = 0
-  /**
-   * Below this height the node signs nothing any more, because it votes above by a branch's own
-   * set.
-   */
+  /** The node signs nothing below this height, because it now votes under a branch's own set. */
   #closedBelow = 0
 
-  /** @param bestFirst order of blocks at one height */
+  /** @param bestFirst Compares blocks of the same height. */
   constructor(
     readonly tree: BlockTree,
     readonly bestFirst: (a: BlockEntry, b: BlockEntry) => number
   ) {}
 
-  /** Heights between the newest final block and the leak; 0: this room never leaks. */
+  /**
+   * The number of heights between the newest final block and a leak, or 0 if the leak is disabled.
+   */
   get after(): number {
     return this.tree.rules.genesis.leakAfter
   }
@@ -52,21 +51,25 @@ export class Leak {
   }
 
   /**
-   * Heights below are left for good: a vote that was given by a branch's own set says so after a
-   * crash, too.
+   * Permanently stops this node from voting below a height. After a crash, the limit is restored
+   * from the stored votes that were cast during the leak.
    */
   closeBelow(height: number): void {
     this.#closedBelow = Math.max(this.#closedBelow, height)
   }
 
-  /** The set by which votes for this block count: that of its own parent's state. */
+  /**
+   * Returns the set against which votes for this block are counted, taken from its parent's state.
+   */
   setFor(height: number, hash: string): ValidatorSet | null {
     const entry = this.tree.get(hash)
     const parent = entry === undefined ? undefined : this.tree.get(entry.parent)
     return parent === undefined ? this.setAt(height) : this.#setOn(parent)
   }
 
-  /** For a height of which no block is known yet: by the best parent there is. */
+  /**
+   * Returns the set for a height without a specific block, taken from the best available parent.
+   */
   setAt(height: number): ValidatorSet | null {
     if (this.after === 0) return null
     const best = this.parentsAt(height - 1)[0]
@@ -74,8 +77,8 @@ export class Leak {
   }
 
   /**
-   * Blocks of this height whose children may be voted for by the set of their own state, best
-   * first.
+   * Returns, best first, the blocks of this height whose own state may supply the validator set for
+   * their children.
    */
   parentsAt(height: number): BlockEntry[] {
     return this.tree
@@ -85,10 +88,12 @@ export class Leak {
   }
 
   /**
-   * Who votes on children of this block, once `leakAfter` heights lie between it and the newest
-   * final block, or a few less. More than half of the last certain weight must be among them, not
-   * counted those who have left by this very branch: then two sides of a partition cannot both go on.
-   * (By older rules a third is enough.)
+   * Returns the set that votes on this block's children, or null if the branch may not leak here.
+   *
+   * The block must be `leakAfter` heights above the final block, less the tolerance. The set must
+   * also hold more than half of the last decided set's weight, excluding members that left
+   * explicitly on this branch, so that two sides of a partition cannot both continue. Older rule
+   * versions require only a third.
    */
   #setOn(parent: BlockEntry): ValidatorSet | null {
     const { final } = this.tree
@@ -103,7 +108,8 @@ export class Leak {
   }
 
   /**
-   * The highest height at which a tentative chain with this head may leak; null: it is too short.
+   * Returns the greatest height at which the tentative chain with this head may leak, or null if
+   * the chain is too short.
    */
   heightUnder(head: BlockEntry): number | null {
     const { final } = this.tree
@@ -112,8 +118,9 @@ export class Leak {
   }
 
   /**
-   * Leaves all rounds up to this height for good.
-   * @returns who votes in the next one; null: too few are left, and nothing has changed
+   * Starts a leak and permanently abandons all rounds up to this height.
+   * @returns The set for the next round, or null, with nothing changed, if too little weight
+   *   remains.
    */
   begin(height: number): ValidatorSet | null {
     const set = this.setAt(height + 1)
@@ -123,13 +130,13 @@ export class Leak {
     return set
   }
 
-  /** Something above the leak's height is final: its blocks are parents like any other. */
+  /** Ends the leak once a block above its height is final. */
   endBelow(final: number): void {
     if (this.#height < final) this.#height = 0
   }
 }
 
-/** Of a set, the weight of those who have said on this branch that they leave. */
+/** Returns the weight of the set's members that have explicitly left on this branch. */
 function leftWeight(state: WorldState, { weights }: ValidatorSet): number {
   let left = 0
   for (const [member, weight] of weights) if (state.agent(fromHex(member)!)?.status === AGENT_LEFT) left += weight

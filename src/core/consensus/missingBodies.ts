@@ -1,5 +1,6 @@
 /**
- * Which blocks a node has to ask for: those that are certified, and those that it takes to vote.
+ * Determines which block bodies a node must fetch, either because the block is certified or because
+ * the node needs the body to vote.
  */
 import { toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -7,9 +8,9 @@ import { memo } from '../memo'
 import type { RoundRecord } from './roundRecord'
 
 /**
- * @param records of rounds that are not final
- * @param round the height being decided
- * @returns hashes of blocks whose body is not here
+ * @param records The records of the unfinalised rounds.
+ * @param round The height being decided.
+ * @returns The hashes of the needed blocks whose body is missing.
  */
 export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, round: number): string[] {
   const hashes: string[] = []
@@ -23,8 +24,8 @@ export function missingBodies(tree: BlockTree, records: Iterable<RoundRecord>, r
 }
 
 /**
- * In a compact family only the first in line shows its body unasked; the others' are wanted when
- * their time comes near.
+ * In a compact family, only the top-ranked proposer sends its body unprompted. The other bodies are
+ * fetched shortly before their vote time.
  */
 function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
   const all = tree.at(height)
@@ -40,5 +41,9 @@ function forVote(tree: BlockTree, { height, wanted }: RoundRecord): string[] {
   return hashes
 }
 
-/** This is asked with every block that comes, and what can wait once always can. By the tree's list of a height, which grows in place and is replaced when a block leaves. */
+/**
+ * Caches the scan of a height, because it is needed for every incoming block and a block that can
+ * wait never becomes urgent later. The key is the tree's array for that height, which is appended
+ * to in place and replaced when a block is removed.
+ */
 const siftedOf = memo((_all: readonly BlockEntry[]) => ({ count: 0, pressing: [] as BlockEntry[] }))

@@ -1,16 +1,21 @@
 /**
- * How rounds slow down while heights end without becoming final. Time never decides about safety.
+ * Adjusts round timing while rounds end without finality. Timing affects only liveness, never
+ * safety.
  */
 
-/** Slots grow by half of themselves per round that is not final, so many times: 1.2 s become 69 s, more than any delay worth waiting for. */
+/**
+ * The maximum number of times that the slot grows by 50%. A 1.2 s slot then lasts 69 s, which
+ * exceeds any network delay worth waiting for.
+ */
 const MAX_SLOT_GROWTH = 10
 
 /**
- * 2Δ, longer while rounds end without becoming final: the delay bound that was guessed is too short
- * then (the paper's adaptive variant). It grows geometrically, so that the delay of any network is
- * passed long before the heights of R9's window are used up.
- * @param slotMs as configured
- * @param lag rounds that have ended above the final block; one is normal
+ * Returns the slot length (2Δ) for the current lag. Rounds that end without finality suggest that
+ * the assumed delay bound Δ is too short, so the slot grows, as in the adaptive variant of Internet
+ * Computer Consensus. Growth is geometric, so the slot exceeds the real delay long before the
+ * look-ahead window (R9) runs out.
+ * @param slotMs The configured slot length.
+ * @param lag The number of ended rounds above the final block. A lag of one is normal.
  */
 export function grownSlot(slotMs: number, lag: number): number {
   let grown = slotMs
@@ -19,10 +24,11 @@ export function grownSlot(slotMs: number, lag: number): number {
 }
 
 /**
- * R8: each round without finality leaves half of a taste. Two validators whose tastes differ may
- * otherwise notarise two blocks at every height for ever.
- * @param slots the whole taste
- * @returns slots; a division, since a shift of bits by 32 would bring the whole taste back
+ * Halves a taste (vote delay) for each additional round without finality (R8). Otherwise,
+ * validators with different tastes could notarise two blocks at every height indefinitely. It
+ * divides rather than shifts, because a shift by 32 would wrap around to the full delay.
+ * @param slots The full delay in slots.
+ * @returns The reduced delay in slots.
  */
 export function fadedTaste(slots: number, lag: number): number {
   return Math.floor(slots / 2 ** Math.max(0, lag - 1))

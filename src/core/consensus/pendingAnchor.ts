@@ -1,7 +1,7 @@
 /**
- * An anchor is the word of the network's authority that a block is final and who validates from the
- * next height on. A transaction carries it into a later block. Until such a block is final, states
- * still name the old sets, and the nodes that took the anchor have to know the new one by themselves.
+ * A recovery checkpoint (anchor) is the authority's signed statement that a block is final and that
+ * a new set validates from the next height. A later block carries it as a transaction. Until that
+ * block is final, the state still names the old sets, so nodes track the new set here.
  */
 import type { BlockEntry } from '../chain/blockTree'
 import type { ValidatorEntry } from '../schema'
@@ -10,7 +10,7 @@ import type { ValidatorSet } from '../state/worldState'
 
 export interface Anchor {
   readonly validators: readonly ValidatorEntry[]
-  /** Whether a block carries this anchor. */
+  /** Returns whether a block contains this checkpoint's transaction. */
   readonly isIn: (entry: BlockEntry) => boolean
 }
 
@@ -26,15 +26,19 @@ export class PendingAnchor {
   }
 
   /**
-   * R15: whether this branch above the final block carries the anchor. Votes do not say by which set
-   * they are meant: whoever follows the branch has met the anchor before it can count them by an old one.
+   * Returns whether this unfinalised branch carries the pending checkpoint, or none is pending
+   * (R15). Votes do not name their set, so this rule ensures that a node following the branch
+   * learns of the checkpoint before it could count the votes against an old set.
    */
   isOn(branch: () => readonly BlockEntry[]): boolean {
     const anchor = this.#anchor
     return anchor === null || branch().some(anchor.isIn)
   }
 
-  /** The sets that a new final block decides: those of its state, or the anchor's in place of each. */
+  /**
+   * Returns the sets decided by a new final block. While a checkpoint is pending, its set replaces
+   * each of those in the block's state.
+   */
   setsAfter(final: BlockEntry): readonly ValidatorSet[] {
     if (this.#anchor?.isIn(final) === true) this.#anchor = null
     const { sets } = final.state!

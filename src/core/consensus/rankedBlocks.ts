@@ -1,6 +1,6 @@
 /**
- * The blocks of one round that lie on its notarised parents, best first. The list is kept between
- * calls, since each block that comes brings the question up again.
+ * Maintains the list of a round's blocks that have a notarised parent, best first. It is updated
+ * incrementally, because every incoming block triggers another query.
  */
 import type { BlockEntry } from '../chain/blockTree'
 
@@ -9,13 +9,14 @@ type Order = (a: BlockEntry, b: BlockEntry) => number
 export class RankedBlocks {
   #from: readonly BlockEntry[] = []
   #parents: readonly BlockEntry[] = []
-  /** How many blocks of `#from` have been looked at. */
+  /** The number of blocks in `#source` that have already been processed. */
   #taken = 0
   #entries: BlockEntry[] = []
 
   /**
-   * @param from the tree's list of the height, which grows in place and is replaced when a block
-   * leaves
+   * Returns the blocks of `source` that are built on one of `parents`, sorted by `order`.
+   * @param source The tree's array for the height, which is appended to in place and replaced when
+   *   a block is removed.
    */
   among(from: readonly BlockEntry[], parents: readonly BlockEntry[], order: Order): readonly BlockEntry[] {
     if (this.#from !== from || this.#parents.length !== parents.length || this.#parents.some((parent, i) => parent !== parents[i])) {

@@ -15,10 +15,13 @@ import type { VoteRow } from './voteGuard'
 
 const INTERVAL = 2000
 const SLOT = 1200
-/** `start` of height 1: one interval after genesis. */
+/** The start of round 1, one block interval after genesis. */
 const START = TEST_TIME + INTERVAL
 
-/** One validator with its own tree and disk. What it is told, and when it looks, is in the hands of the test. */
+/**
+ * A validator with its own block tree and vote store. The test controls what it receives and when
+ * it evaluates the rules.
+ */
 class Seat {
   readonly network: TestNetwork
   readonly rounds: RankedRounds
@@ -41,7 +44,10 @@ class Seat {
   }
   readonly proposes: boolean
 
-  /** Applies the rules until nothing more fires, as a node does; the disk answers at once. */
+  /**
+   * Applies the rules until none fires, as a real node does. Writes to the store complete
+   * immediately.
+   */
   look(now: number): ConsensusAction[] {
     const all: ConsensusAction[] = []
     for (;;) {
@@ -84,13 +90,13 @@ class Seat {
     return entry
   }
 
-  /** `kind:hash` of what it has promised at a height. */
+  /** Returns this validator's stored votes at a height, formatted as `kind:hash`. */
   promises(height = 1): string[] {
     return this.rows.filter(row => row.height === height && row.kind !== 'propose').map(row => `${row.kind}:${row.hash}`)
   }
 }
 
-/** A validator of four, and the blocks of all ranks at height 1. */
+/** Creates one validator in a set of four, and a block of each rank at height 1. */
 function table(options: ConstructorParameters<typeof Seat>[2] = {}) {
   const seat = new Seat(0, 4, options)
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(seat.network, seat.network.tree.final, { rank }))
@@ -108,7 +114,7 @@ const did = (actions: ConsensusAction[], kind: ConsensusAction['do']) => actions
 const notarise = (block: BlockEntry) => `notarise:${block.hash}`
 const finalise = (block: BlockEntry) => `finalise:${block.hash}`
 
-describe('R3: who decides alone', () => {
+describe('a sole validator (R3)', () => {
   const alone = (schemaVersion: number) => {
     const rules = { schemaVersion, minCommittee: 9 }
     const seat = Array.from({ length: 8 }, (_, number) => new Seat(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
@@ -116,7 +122,7 @@ describe('R3: who decides alone', () => {
     return { seat, last: seat.learn(makeBlock(seat.network, seat.network.tree.final, { rank: 7 })) }
   }
 
-  it('waits two slots at most for those who may have left', () => {
+  it('waits at most two slots for better-ranked proposers', () => {
     const { seat, last } = alone(RULES_VERSION)
     seat.look(START + 2 * SLOT - 1)
     expect(seat.promises()).toEqual([])
@@ -125,7 +131,7 @@ describe('R3: who decides alone', () => {
     expect(seat.promises()[0]).toBe(notarise(last))
   })
 
-  it('waits for every rank in a network of older rules', () => {
+  it('waits one slot per rank under older rule versions', () => {
     const { seat, last } = alone(LONE_RULES - 1)
     seat.look(START + 7 * SLOT - 1)
     expect(seat.promises()).toEqual([])
@@ -134,8 +140,8 @@ describe('R3: who decides alone', () => {
   })
 })
 
-describe('R2: when to propose', () => {
-  it('at the start of the round, one interval after the parent, and not before', () => {
+describe('proposing (R2)', () => {
+  it('proposes once, at the start of the round, one interval after the parent', () => {
     const { seat } = table()
     expect(did(seat.look(START - 1), 'propose')).toEqual([])
     expect(seat.wakeAt).toBe(START)
@@ -143,7 +149,7 @@ describe('R2: when to propose', () => {
     expect(did(seat.look(START + 1), 'propose'), 'once per parent').toEqual([])
   })
 
-  it('whoever enters late starts late', () => {
+  it('starts a round late on a node that enters it late', () => {
     const { seat, r0, certificate } = table()
     seat.learn(r0)
     seat.rounds.addCertificate(certificate(r0))
@@ -153,7 +159,7 @@ describe('R2: when to propose', () => {
     expect(seat.rounds.startOf(seat.network.tree.get(r0.hash)!)).toBe(late)
   })
 
-  it('all ranks at once: every seat of four proposes at the start (M001, M012, M013)', () => {
+  it('lets all four ranks propose at the start of the round', () => {
     for (let number = 0; number < 4; number++) {
       const seat = new Seat(number, 4)
       expect(did(seat.look(START - 1), 'propose')).toEqual([])
@@ -161,7 +167,7 @@ describe('R2: when to propose', () => {
     }
   })
 
-  it('who is not registered proposes and votes nothing', () => {
+  it('neither proposes nor votes when the node is not registered', () => {
     const network = createNetwork(4)
     const rounds = new RankedRounds(network.tree, { self: signerAt(77).publicKey }, TEST_TIME)
     addBlock(network.tree, makeBlock(network, network.tree.final))
@@ -170,8 +176,8 @@ describe('R2: when to propose', () => {
   })
 })
 
-describe('R3: whom to notarise', () => {
-  it('the best rank at the start, and no worse one beside it, however long it waits', () => {
+describe('notarising (R3)', () => {
+  it('votes for the best rank at the start of the round and never for a worse one afterwards', () => {
     const { seat, r0, r1, r2, r3 } = table()
     for (const block of [r3, r1, r0, r2]) seat.learn(block)
     seat.look(START)
@@ -179,7 +185,7 @@ describe('R3: whom to notarise', () => {
     expect(seat.promises()).toEqual([notarise(r0)])
   })
 
-  it('a worse rank waits for its time, slot by slot', () => {
+  it('waits one slot per rank before it votes for a block', () => {
     for (const rank of [1, 2, 3] as const) {
       const made = table()
       const block = [made.r0, made.r1, made.r2, made.r3][rank]!
@@ -192,7 +198,7 @@ describe('R3: whom to notarise', () => {
     }
   })
 
-  it('of two whose time has come the better; one that comes later and is better gets a vote, too; a worse one does not', () => {
+  it('votes for the best eligible block, and for a later arrival only if it has a better rank', () => {
     const { seat, r0, r1, r2, r3 } = table()
     seat.learn(r2)
     seat.learn(r1)
@@ -204,7 +210,7 @@ describe('R3: whom to notarise', () => {
     expect(seat.promises()).toEqual([notarise(r1), notarise(r0)])
   })
 
-  it('what breaks the rules gets no vote and holds nobody up', () => {
+  it('skips an invalid block and votes for the next rank', () => {
     const { seat, r0, r1 } = table()
     const header = { ...r0.header, stateRoot: new Uint8Array(32) }
     seat.learn({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
@@ -213,7 +219,7 @@ describe('R3: whom to notarise', () => {
     expect(seat.promises()).toEqual([notarise(r1)])
   })
 
-  it('no vote before the body is here (F-16, M047)', () => {
+  it('does not vote for a block until its body arrives', () => {
     const { seat, r0 } = table()
     const added = seat.network.tree.add(r0.hashBytes, r0.header, r0.signature, null, START)
     expect(added.ok).toBe(true)
@@ -226,7 +232,7 @@ describe('R3: whom to notarise', () => {
     expect(seat.promises()).toEqual([notarise(r0)])
   })
 
-  it('a proposer with two blocks on one parent: evidence, no vote for the second, and disqualified', () => {
+  it('reports and disqualifies an equivocating proposer, and does not vote for its second block', () => {
     const { seat, r0, r1 } = table()
     const twin = makeBlock(seat.network, seat.network.tree.final, { rank: 0, timestamp: START + INTERVAL })
     seat.learn(r0)
@@ -241,14 +247,14 @@ describe('R3: whom to notarise', () => {
   })
 })
 
-describe('R8: taste delays and never decides', () => {
+describe('taste, the per-agent vote delay (R8)', () => {
   const dislike = (rank: number, slots: number) => ({ taste: (header: Header) => (header.rank === rank ? slots : 0) })
 
-  it('fades to nothing while finality lags, and does not come back', () => {
+  it('halves as finality lags and stays at zero for large lags', () => {
     expect([0, 1, 2, 3, 4, 33, 65].map(lag => fadedTaste(7, lag))).toEqual([7, 7, 3, 1, 0, 0, 0])
   })
 
-  it('moves the time of a block by its slots', () => {
+  it('delays the vote for a block by the given number of slots', () => {
     const { seat, r0 } = table(dislike(0, 3))
     seat.learn(r0)
     seat.look(START + 3 * SLOT - 1)
@@ -257,7 +263,7 @@ describe('R8: taste delays and never decides', () => {
     expect(seat.promises()).toEqual([notarise(r0)])
   })
 
-  it('the disliked block is still the better one once its time has come', () => {
+  it('still prefers a better-ranked block once its delay has passed', () => {
     const { seat, r0, r1 } = table(dislike(0, 2))
     seat.learn(r0)
     seat.learn(r1)
@@ -265,7 +271,7 @@ describe('R8: taste delays and never decides', () => {
     expect(seat.promises()).toEqual([notarise(r0)])
   })
 
-  it('until then a worse rank may get a vote, and the better one follows', () => {
+  it('votes for a worse rank during the delay and for the better block afterwards', () => {
     const { seat, r0, r1 } = table(dislike(0, 2))
     seat.learn(r0)
     seat.learn(r1)
@@ -274,7 +280,7 @@ describe('R8: taste delays and never decides', () => {
     expect(seat.promises()).toEqual([notarise(r1), notarise(r0)])
   })
 
-  it('cannot make an invalid block valid (F-35)', () => {
+  it('never causes a vote for an invalid block', () => {
     const { seat, r0 } = table({ taste: () => 0 })
     seat.learn({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
     seat.look(START + 20 * SLOT)
@@ -282,8 +288,8 @@ describe('R8: taste delays and never decides', () => {
   })
 })
 
-describe('R4, R5: the end of a round', () => {
-  it('a quorum of votes, or the certificate itself, ends it; the next begins at that moment', () => {
+describe('ending a round (R4, R5)', () => {
+  it('enters the next round as soon as a quorum has notarised a block', () => {
     const { seat, r0 } = table()
     seat.learn(r0)
     seat.look(START)
@@ -294,7 +300,7 @@ describe('R4, R5: the end of a round', () => {
     expect(seat.rounds.record(2).enteredAt).toBe(START + 30)
   })
 
-  it('two votes of four do not, however often they come (M050)', () => {
+  it('stays in the round with two votes out of four, however often one is repeated', () => {
     const { seat, r0 } = table()
     seat.learn(r0)
     seat.look(START)
@@ -306,7 +312,7 @@ describe('R4, R5: the end of a round', () => {
     expect(seat.rounds.weights(seat.network.tree.get(r0.hash)!)).toEqual({ notarised: 2, finalised: 0, total: 4 })
   })
 
-  it('whoever notarised nothing else also signs finalise', () => {
+  it('finalises the winner if it notarised no other block', () => {
     const { seat, r0, certificate } = table()
     seat.learn(r0)
     seat.look(START)
@@ -315,7 +321,7 @@ describe('R4, R5: the end of a round', () => {
     expect(seat.promises()).toEqual([notarise(r0), finalise(r0)])
   })
 
-  it('having notarised nothing at all counts as nothing else', () => {
+  it('finalises the winner if it notarised no block at all', () => {
     const { seat, r0, certificate } = table()
     seat.learn(r0)
     seat.rounds.addCertificate(certificate(r0))
@@ -323,7 +329,7 @@ describe('R4, R5: the end of a round', () => {
     expect(seat.promises()).toEqual([finalise(r0)])
   })
 
-  it('whoever notarised another block does not, also when that promise was made before a restart', () => {
+  it('does not finalise if it notarised another block, even before a restart', () => {
     const first = table()
     first.seat.learn(first.r1)
     first.seat.look(START + SLOT)
@@ -340,7 +346,7 @@ describe('R4, R5: the end of a round', () => {
     expect(restarted.seat.promises()).toEqual([])
   })
 
-  it('having left the round, or promised to finalise, it never notarises there again', () => {
+  it('never notarises at a height after leaving the round or voting to finalise', () => {
     const { seat, r0, r1, certificate } = table()
     seat.learn(r1)
     seat.rounds.addCertificate(certificate(r1))
@@ -356,7 +362,7 @@ describe('R4, R5: the end of a round', () => {
     expect(restarted.seat.promises()).toEqual([])
   })
 
-  it('a certificate whose block is not here ends nothing; its body is asked for', () => {
+  it('stays in the round and requests the body when a certified block is missing', () => {
     const { seat, r0, certificate } = table()
     expect(seat.rounds.addCertificate(certificate(r0))).toBeNull()
     seat.look(START)
@@ -367,7 +373,7 @@ describe('R4, R5: the end of a round', () => {
     expect(seat.rounds.round).toBe(2)
   })
 
-  it('a quorum of finalisations makes the block final, with all before it (M026)', () => {
+  it('finalises a block and its ancestors on a quorum of finalisations', () => {
     const { seat, r0, certificate } = table()
     seat.learn(r0)
     seat.rounds.addCertificate(certificate(r0))
@@ -381,8 +387,8 @@ describe('R4, R5: the end of a round', () => {
   })
 })
 
-describe('R9: against the set of that height', () => {
-  it('strangers, unknown epochs and heights that are final do not count', () => {
+describe('validator set of a height (R9)', () => {
+  it('rejects votes and certificates for non-members, unknown epochs, low weight and final heights', () => {
     const { seat, r0, certificate } = table()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
     expect(seat.rounds.addVote(voteFor(seat.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
@@ -397,8 +403,8 @@ describe('R9: against the set of that height', () => {
   })
 })
 
-describe('R10: clocks only schedule', () => {
-  it('a block of the future waits until it is at most one slot ahead, and is then voted for', () => {
+describe('block timestamps (R10)', () => {
+  it('votes for a future-dated block only once it is at most one slot ahead', () => {
     const { seat } = table()
     const future = makeBlock(seat.network, seat.network.tree.final, { rank: 0, timestamp: TEST_TIME + 20_000 })
     seat.learn(future)
@@ -409,7 +415,10 @@ describe('R10: clocks only schedule', () => {
   })
 })
 
-/** Seats that hear each other at once. `mute` neither speaks nor hears. */
+/**
+ * Creates validators that exchange messages instantly. Those listed in `mute` neither send nor
+ * receive.
+ */
 function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
   const seats = Array.from({ length: size }, (_, number) => new Seat(number, size, { ...parameters, proposes: true }))
   const awake = seats.filter(seat => !mute.includes(seat.number))
@@ -427,14 +436,17 @@ function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
       }
     }
   }
-  /** @param until virtual milliseconds */
+  /** @param until The duration in virtual milliseconds. */
   const run = (until: number) => {
     for (let now = TEST_TIME; now <= TEST_TIME + until; now += 100) exchange(now)
   }
   return { seats, awake, run }
 }
 
-/** Final hashes by height; a seat that would finalise two at one height fails here (S1). */
+/**
+ * Returns a node's final block hashes by height, and fails if it finalised two blocks at one height
+ * (S1).
+ */
 function finalsOf(seat: Seat): string[] {
   const finals: string[] = []
   for (const action of seat.actions) {
@@ -447,8 +459,8 @@ function finalsOf(seat: Seat): string[] {
   return finals
 }
 
-describe('together', () => {
-  it('R11: one validator finalises alone, a block every interval (M057)', () => {
+describe('a cluster of validators', () => {
+  it('finalises one block per interval with a single validator (R11)', () => {
     const { seats, run } = sit(1)
     run(20_000)
     expect(finalsOf(seats[0]!)).toHaveLength(10)
@@ -459,7 +471,7 @@ describe('together', () => {
     ['two: both create, one is selected (M058)', 2],
     ['three: all create, one is selected (M059)', 3],
     ['five (M059)', 5]
-  ])('%s', (_, size) => {
+  ])('finalises the top-ranked block when %s all propose', (_, size) => {
     const { seats, run } = sit(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
     run(20_000)
     const finals = finalsOf(seats[0]!)
@@ -471,7 +483,7 @@ describe('together', () => {
     for (const [i, hash] of finals.entries()) expect(seats[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
-  it('two of whom only the senior votes: the junior follows and creates, too (minCommittee 4)', () => {
+  it('lets only the senior of two members vote below minCommittee, while the other follows', () => {
     const { seats, run } = sit(2, { parameters: { heartbeatTtl: 1000 } })
     run(12_000)
     expect(finalsOf(seats[0]!).length).toBeGreaterThanOrEqual(5)
@@ -479,7 +491,7 @@ describe('together', () => {
     expect(seats.map(seat => seat.votes.length > 0).filter(Boolean)).toHaveLength(1)
   })
 
-  it.each([0, 1, 2, 3])('four of whom number %i is silent: the others go on (M029)', silent => {
+  it.each([0, 1, 2, 3])('keeps finalising when validator %i of four is offline', silent => {
     const { awake, run } = sit(4, { mute: [silent], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     const finals = finalsOf(awake[0]!)
@@ -487,7 +499,7 @@ describe('together', () => {
     for (const seat of awake) expect(finalsOf(seat)).toEqual(finals)
   })
 
-  it('two of four are no quorum (F-02, M045): nothing is notarised or final, and a tentative chain grows', () => {
+  it('notarises nothing and grows a tentative chain when two of four validators are offline', () => {
     const { awake, run } = sit(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
     for (const seat of awake) {

@@ -1,23 +1,34 @@
 /**
- * Ranked rounds: Internet Computer Consensus (Camenisch, Drijvers, Hanke, Pignolet, Shoup, Williams;
- * IACR eprint 2021/632, PODC 2022), weighted, with lists of Ed25519 signatures as certificates.
+ * The consensus rules: Internet Computer Consensus (Camenisch, Drijvers, Hanke, Pignolet, Shoup,
+ * Williams; IACR eprint 2021/632, PODC 2022), with weighted votes and lists of Ed25519 signatures
+ * as certificates.
  *
- * Each height is a round. Its proposers are ranked. A validator notarises the best-ranked valid block
- * whose time has come; worse ranks get their time slot by slot. A quorum of notarisations ends the
- * round. A validator that leaves a round having notarised nothing but the winner also signs a
- * finalisation; a quorum of those makes the block and all before it final. Two blocks of one height
- * cannot both be final: each quorum of finalisations shares an honest member with each quorum of
- * notarisations for another block, and that member would have signed both.
+ * Each height is a round with ranked proposers. A validator notarises the best-ranked valid block
+ * whose vote time has been reached, and each worse rank waits one slot longer. A quorum of
+ * notarisations ends the round. A validator that notarised nothing but the winner then signs a
+ * finalisation, and a quorum of finalisations makes the block and its ancestors final. Two blocks
+ * of one height cannot both be final, because a quorum of finalisations for one and a quorum of
+ * notarisations for the other share an honest member, which would never sign both.
  *
- * What is known about the rounds is kept by `KnownRounds`; here is what follows from it, as actions for
- * the node. The rules of docs/PROTOCOL.md are functions that name them:
+ * `KnownRounds` holds the votes and certificates. This class derives actions for the node from
+ * them. The rules of docs/PROTOCOL.md map to these methods:
  *
- *     R1 compare      R3 #notarise       R5 #finalise   R8  tasteOf
- *     R2 #propose     R4 #enterNewest    R6 #store      R12 #leakOut
- *     R13 beginRest   R15 followsAnchor  R16 #hasProposed
+ * - R1: `compare`
+ * - R2: `#propose`
+ * - R3: `#notarise`
+ * - R4: `#enterNewest`
+ * - R5: `#finalise`
+ * - R6: `#store`
+ * - R8: `tasteOf`
+ * - R9: `KnownRounds.setAt`
+ * - R10: part of `timeOf`
+ * - R12: `#startLeak`
+ * - R13: `beginAbstention`
+ * - R15: `followsAnchor`
+ * - R16: `#hasProposed`
  *
- * R9 is `setAt` of KnownRounds, R10 a part of `timeOf`, and R11 follows from the others. R7 is about
- * asking peers and R14 about people who have left, which is the node's business.
+ * R11 follows from the other rules. The node implements R7 (fetching from peers) and R14
+ * (recovery).
  */
 import { hexOf } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -39,35 +50,48 @@ import type { VoteRow } from './voteGuard'
 
 export type { ConsensusAction } from './consensusAction'
 
-/** A proposer lets better blocks of a healed network go first, for so many slots at most. */
+/**
+ * After a partition heals, a proposer defers to better-ranked existing blocks for one slot plus one
+ * per rank. This caps the per-rank part of that wait.
+ */
 const MAX_COURTESY_SLOTS = 7
 
 /**
- * Where one member decides alone, it gives better ranks so many slots to show their blocks. With others
- * it has to wait in step, or they would vote for different blocks.
+ * A sole validator waits at most this many slots for better-ranked proposers. In a larger set, all
+ * validators must wait for every rank, or they would vote for different blocks.
  */
 const SLOTS_ALONE = 2
 
-/** A round that has no certificate after this many slots counts as stalled: the node builds a tentative chain beside it. */
+/**
+ * A round without a certificate after this many slots is stalled, and the node starts to build a
+ * tentative chain.
+ */
 export const TENTATIVE_AFTER_SLOTS = 6
 
 /**
- * With more unfinalised rounds than this, votes by arrival fall back to ranks: each validator's order
- * of arrival is its own, and where all of them vote for several blocks nobody may finalise any.
+ * Above this many unfinalised rounds, voting by arrival order falls back to voting by rank. Arrival
+ * order differs between validators, and if each votes for several blocks, none can finalise.
  */
 const MAX_ARRIVAL_LAG = 1
 
 export interface RankedRoundsOptions {
-  /** The node's own key; it need not be a validator or registered. */
+  /** This node's public key. The node need not be a validator or even registered. */
   self: Uint8Array
-  /** R8: slots by which a vote for this block is delayed, 0…7. It moves the time and never the comparison. */
+  /**
+   * Returns the number of slots (0 to 7) by which to delay the vote for a block (R8). The delay
+   * never affects how blocks are ranked.
+   */
   taste?: (header: Header) => number
   /**
-   * From when on this node uses its turn on this parent, ms: at or before `now` it does at once, at a
-   * later time it is asked again, and never where that is infinite. It decides nothing about validity.
+   * Returns the earliest time (ms) at which this node will propose on this parent. A time at or
+   * before `now` means immediately, a later time causes another call then, and Infinity means
+   * never. It has no effect on validity.
    */
   proposeFrom?: (parent: BlockEntry, turn: Turn, tentative: boolean, now: number) => number
-  /** R12: whether the room is known to have final blocks so high. Then it has gone on without this node, which catches up and does not leak by itself. */
+  /**
+   * Returns whether peers are known to have final blocks at this height. If so, the room has
+   * continued without this node, which must catch up instead of starting a leak (R12).
+   */
   finalElsewhere?: (height: number) => boolean
 }
 
@@ -78,7 +102,7 @@ export class RankedRounds extends KnownRounds {
   readonly #finalElsewhere: (height: number) => boolean
   #round = 0
   #wakeAt = Infinity
-  /** Until then this node promises nothing, ms. */
+  /** The node neither votes nor proposes before this time (ms). */
   #listensUntil = 0
   #rest: Rest | null = null
 
@@ -96,17 +120,22 @@ export class RankedRounds extends KnownRounds {
     return this.#round
   }
 
-  /** Rounds that have ended above the final block. One is normal: finalisations are a message behind. */
+  /**
+   * The number of ended rounds above the final block. A lag of one is normal, because finalisations
+   * trail by one message delay.
+   */
   get lag(): number {
     return this.#round - 1 - Math.max(this.tree.final.height, this.leak.height)
   }
 
-  /** Who rules over the present round. */
+  /** The family that governs the current round. */
   get family(): Family {
     return this.#familyOn(this.notarisedAt(this.#round - 1)[0] ?? this.tree.final)
   }
 
-  /** Networks of older rules go on without R15 and R16 until their authority takes the new ones. */
+  /**
+   * Networks on older rule versions run without R15 and R16 until their authority upgrades them.
+   */
   get #knowsLeaving(): boolean {
     return this.tree.final.state!.knowsLeaving
   }
@@ -115,28 +144,33 @@ export class RankedRounds extends KnownRounds {
     return this.#slotOn(this.tree.final)
   }
 
-  /** From the final block until the next one is due. That is the pace, but for blocks between two paces. */
+  /**
+   * The time from the final block until the next block is due. It equals the block interval, except
+   * while that interval is changing.
+   */
   get intervalMs(): number {
     return this.dueAt(this.tree.final) - this.tree.final.state!.timestamp
   }
 
   /**
-   * The network's authority has declared this block final and named who validates from the next height
-   * on. The caller has checked its signature and that the block has been executed and descends from
-   * what is final here.
-   * @param isIn tells whether a block carries that declaration
+   * Applies a recovery checkpoint, which finalises `entry` and replaces the validator set from the
+   * next height. The caller must have verified the authority's signature, executed the block and
+   * checked that it descends from this node's final block.
+   * @param isCarriedBy Returns whether a block contains the checkpoint's transaction.
    */
   anchor(entry: BlockEntry, validators: readonly ValidatorEntry[], isIn: (entry: BlockEntry) => boolean, now: number): void {
     this.dirty = true
     if (entry.height > this.tree.final.height) {
-      // A node that is catching up may have missed earlier anchors, and has counted by sets that they replaced.
+      // A node that is catching up may have missed earlier checkpoints and counted these votes
+      // against sets that were replaced.
       if (this.#knowsLeaving) for (const record of this.book.open()) if (record.height <= entry.height) record.forgetVotes()
       this.#makeFinal(entry, null)
     }
     this.pendingAnchor.take({ validators, isIn })
     this.learnSets(entry)
     if (this.#rest !== null && entry.height >= this.#rest.until) this.#endRest(this.#rest)
-    // What the old set said about later heights has no meaning under the new one. Promises stay, and are said again.
+    // Votes counted against the old set at later heights are void. This node's own votes still bind
+    // it, so it sends them again.
     for (const record of this.book.open()) {
       if (record.height <= entry.height) continue
       record.forgetVotes()
@@ -146,9 +180,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * The tree has a new root, of a state that was fetched: rounds go on above it, under the sets that
-   * this state names. Promises at higher heights stay.
-   * @param certificate of the root, if it has one of its own: it proves the root to those who are one behind
+   * Resumes above the tree's new root after a snapshot sync, with the validator sets in the
+   * snapshot's state. This node's vote records at greater heights are preserved.
+   * @param certificate The root's own certificate, if it has one. Peers that are one block behind
+   *   need it.
    */
   reroot(certificate: Certificate | null, now: number): void {
     const { final } = this.tree
@@ -162,22 +197,23 @@ export class RankedRounds extends KnownRounds {
     if (certificate !== null) this.keep(certificate)
   }
 
-  // --------------------------------------------------------------------------------------- R13: rest
+  // ------------------------------------------------------------------------------- R13: abstention
 
-  /** From when on this node has promised to sign nothing; null: it has not. */
+  /** This node's current abstention, or null if it has none. */
   get rest(): Rest | null {
     return this.#rest
   }
 
-  /** @param rest as the store has it, or null once it has ended */
+  /** @param abstention The abstention as persisted, or null if it has ended. */
   restFrom(rest: Rest | null): void {
     this.#rest = rest
     this.dirty = true
   }
 
   /**
-   * R13: signs nothing from now on. A rest that binds already goes on, and ends no sooner.
-   * @param until an anchor of this height or above ends it
+   * Stops this node from voting (R13). An abstention that is already in force is continued and
+   * never shortened.
+   * @param until A recovery checkpoint at or above this height ends the abstention.
    */
   beginRest(until: number): Rest {
     const { genesis } = this.tree.rules
@@ -188,7 +224,10 @@ export class RankedRounds extends KnownRounds {
     return rest
   }
 
-  /** After a start or an anchor the round may lie below what this node has signed: a rest cannot take that back. */
+  /**
+   * Returns the lowest height from which this node can truthfully abstain. After a restart or a
+   * checkpoint, the current round may be below heights at which it has already voted.
+   */
   #firstUnsigned(): number {
     let height = this.#round
     for (const record of this.book.open()) {
@@ -207,16 +246,22 @@ export class RankedRounds extends KnownRounds {
     return this.isValidator(height) && !this.leak.hasClosed(height) && !silences(this.#rest, height, this.tree.rules.genesis)
   }
 
-  // ------------------------------------------------------------------------------ when rules are asked
+  // ------------------------------------------------------------------------------- rule evaluation
 
-  /** Until then only what has become final counts here: a node that has been away hears the others before it votes. */
+  /**
+   * Until this time, the node only follows finality and neither votes nor proposes. This lets a
+   * returning node catch up with its peers first.
+   */
   listenUntil(time: number): void {
     if (this.#listensUntil === time) return
     this.#listensUntil = time
     this.dirty = true
   }
 
-  /** Where all speak at once, most blocks come without their body and are of no concern before the rules are asked anyway. */
+  /**
+   * Avoids re-evaluating the rules for a header whose body will not be needed before the next
+   * wake-up. In families where all proposers announce together, that applies to most blocks.
+   */
   override noteBlock(entry: BlockEntry): void {
     const { dirty } = this
     super.noteBlock(entry)
@@ -225,12 +270,15 @@ export class RankedRounds extends KnownRounds {
     this.dirty = this.#wantedAt(entry, parent) < this.#wakeAt
   }
 
-  /** May any rule fire now? Most messages are votes that complete nothing. */
+  /**
+   * Returns whether any rule could fire now. Usually none can, because most messages are votes that
+   * do not complete a quorum.
+   */
   isDue(now: number): boolean {
     return this.dirty || now >= this.#wakeAt
   }
 
-  /** Applies every rule that may fire now. Call after each change and at `wakeAt`. */
+  /** Applies every rule that can fire now. Call it after each change and at `wakeAt`. */
   advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
     if (!this.isDue(now)) return { actions: [], wakeAt: this.#wakeAt }
     this.dirty = false
@@ -241,7 +289,7 @@ export class RankedRounds extends KnownRounds {
     if (speaks) this.#takePart(now)
     const actions = this.actions
     this.actions = []
-    // What is done with the actions may let further rules fire.
+    // Performing the actions may enable further rules.
     if (actions.length > 0) this.dirty = true
     return { actions, wakeAt: this.#wakeAt }
   }
@@ -255,7 +303,7 @@ export class RankedRounds extends KnownRounds {
     this.#leakOut(now)
   }
 
-  /** If not, the rules are asked again at that time. */
+  /** Returns whether `time` has been reached. If not, schedules a re-evaluation for that time. */
   #hasCome(time: number, now: number): boolean {
     if (time <= now) return true
     this.#wakeAt = Math.min(this.#wakeAt, time)
@@ -263,9 +311,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * R14: every set that could vote at this height. Where no final block here decides it, the notarised
-   * branches do: had the deciding block become final elsewhere, it would be the only notarised one of its
-   * height, and so lie on each of them.
+   * Returns every set that could vote at this height (R14). If no local final block decides the
+   * set, the candidates come from the notarised branches. That list is complete, because a deciding
+   * block that is final elsewhere is the only notarised block of its height and so is on every
+   * branch.
    */
   possibleSets(height: number): ValidatorSet[] {
     const known = this.setAt(height)
@@ -274,9 +323,12 @@ export class RankedRounds extends KnownRounds {
     return this.notarisedAt(this.#round - 1).flatMap(({ state }) => state!.sets.filter(set => set.epoch === epoch))
   }
 
-  // ---------------------------------------------------------------------------------- a round's clock
+  // ---------------------------------------------------------------------------------- round timing
 
-  /** When the block on this parent is due: asked for with every message, nearly always on the same one. */
+  /**
+   * Caches the last result of `dueAt`, which is called for every message and almost always with the
+   * same parent.
+   */
   #due: { parent: BlockEntry | null; at: number } = { parent: null, at: 0 }
 
   #familyOn(parent: BlockEntry): Family {
@@ -287,42 +339,46 @@ export class RankedRounds extends KnownRounds {
     return grownSlot(parent.state!.config.slotMs, this.lag)
   }
 
-  /** R10: the first time that a block on this parent may bear. */
+  /** Returns the earliest timestamp that a child of this parent may have (R10). */
   dueAt(parent: BlockEntry): number {
     if (this.#due.parent !== parent) this.#due = { parent, at: this.#familyOn(parent).dueAt(parent.state!) }
     return this.#due.at
   }
 
-  /** This node's clock for the round on this parent. */
+  /** Returns this node's timing for the round that builds on this parent. */
   clockOn(parent: BlockEntry): RoundClock {
     const anchor = this.dueAt(parent)
     return { start: Math.max(this.peek(parent.height + 1)?.enteredAt ?? 0, anchor), anchor, slotMs: this.#slotOn(parent) }
   }
 
-  /** R2: when the round on this parent starts here. */
+  /** Returns when the round that builds on this parent starts for this node (R2). */
   startOf(parent: BlockEntry): number {
     return this.clockOn(parent).start
   }
 
-  /** R3: when this node's own time for a block has come. */
+  /** Returns the earliest time at which this node may vote for a block (R3). */
   timeOf(entry: BlockEntry, parent: BlockEntry): number {
     const clock = this.clockOn(parent)
     const family = this.#familyOn(parent)
     const ranked = this.#votesByArrival(family) ? clock.start + this.#arrivalRank(entry) * clock.slotMs : family.voteTime(parent.state!, entry.header, clock)
     const time = Math.min(ranked, this.#patienceOn(parent, clock))
-    // Taste counts from when the block was seen: blocks that waited through a stall have been tasted already, and healing need not wait for them again.
+    // The taste delay runs from when the block was first seen, so blocks that waited through a
+    // stall do not delay the recovery again.
     const tasted = Math.min(time, entry.seenAt) + this.tasteOf(entry) * clock.slotMs
     return Math.max(time, tasted, countsFrom(entry, parent))
   }
 
-  /** Who decides alone waits no longer for those who may have left: after a break they can be twenty. */
+  /**
+   * Returns the time at which a sole validator stops waiting for better ranks, or Infinity if no
+   * such limit applies. After a break, twenty better-ranked proposers may have left.
+   */
   #patienceOn(parent: BlockEntry, { start, slotMs }: RoundClock): number {
     const height = parent.height + 1
     const isAlone = this.isValidator(height) && this.setAt(height)?.weights.size === 1
     return isAlone && parent.state!.waitsForFew ? start + SLOTS_ALONE * slotMs : Infinity
   }
 
-  /** R8: slots by which this node delays its vote for a block. */
+  /** Returns the number of slots by which this node delays its vote for a block (R8). */
   protected tasteOf(entry: BlockEntry): number {
     return fadedTaste(this.#taste(entry.header), this.lag)
   }
@@ -331,26 +387,38 @@ export class RankedRounds extends KnownRounds {
     return family.voting === 'arrival' && this.lag <= MAX_ARRIVAL_LAG
   }
 
-  /** How many blocks of the round were here before this one; those known to be invalid do not count. */
+  /**
+   * Returns how many blocks of this round arrived before this one, ignoring those that are known to
+   * be invalid or have no body.
+   */
   #arrivalRank(entry: BlockEntry): number {
     const others = this.tree.at(entry.height).filter(other => other.invalid === null && other.transactions !== null)
     return Math.max(0, others.indexOf(entry))
   }
 
-  // ---------------------------------------------------------------------------------- R1, R2: propose
+  // ------------------------------------------------------------------------------- R1, R2: propose
 
-  /** R1: which block is better, negative when `a` is: the family's order and never the taste. */
+  /**
+   * Compares blocks by the family's order, ignoring taste (R1). A negative result means that `a` is
+   * better.
+   */
   protected compare(a: BlockEntry, b: BlockEntry): number {
     return familyAt(this.tree, a).compare(a.header, b.header)
   }
 
-  /** A proof of the own space has come: the turn of the present round may be another one than it was without it. */
+  /**
+   * Clears the cached turns of the current round, because this node's new proof of space may change
+   * them.
+   */
   proved(): void {
     this.record(this.#round).turns.clear()
     this.touch()
   }
 
-  /** This node's own turn on a parent, if it has one. Nothing but a proof changes it while the round lasts. */
+  /**
+   * Returns this node's turn on a parent, or null if it has none. The result is cached, because
+   * only a new proof of space can change it during the round.
+   */
   turnOn(parent: BlockEntry): Turn | null {
     const { turns } = this.record(parent.height + 1)
     let turn = turns.get(parent.hash)
@@ -358,7 +426,10 @@ export class RankedRounds extends KnownRounds {
     return turn
   }
 
-  /** R2: a node that has a turn on the notarised parent uses it once its time has come. */
+  /**
+   * Proposes on the best notarised parent if this node has a turn and its time has been reached
+   * (R2).
+   */
   #propose(now: number): void {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined || this.#hasProposed(this.record(this.#round), parent)) return
@@ -368,9 +439,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * R16: one block a round. Another fit parent may become known late, on purpose too. A second block on
-   * it would have the rank of the first, and validators that vote for both may finalise neither.
-   * Blocks of a tentative chain, whose parents were not notarised, do not count.
+   * Returns whether this node has already used its one proposal for the round (R16). Another
+   * notarised parent may appear late, possibly withheld by an adversary. A second block on it would
+   * have the same rank as the first, and validators that vote for both can finalise neither.
+   * Tentative blocks, whose parents are not notarised, do not count.
    */
   #hasProposed({ proposedOn }: RoundRecord, parent: BlockEntry): boolean {
     if (proposedOn.has(parent.hash)) return true
@@ -384,9 +456,10 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * Where a tentative chain left a better-ranked block on this parent, that one goes first: a healed
-   * network reuses what both sides built, and nobody waits for a block that is worse than its own.
-   * Where several hold one rank (spacetime), the better of them goes first in the same way.
+   * Returns when this node may propose. It defers to a better-ranked block left on this parent by a
+   * tentative chain, so that a healed network reuses the blocks that both sides built. It never
+   * defers to a worse block. If several proposers share a rank (spacetime), it defers to a better
+   * one in the same way.
    */
   #proposalTime(parent: BlockEntry, turn: Turn, now: number): number {
     const enteredAt = this.record(this.#round).enteredAt ?? now
@@ -398,7 +471,10 @@ export class RankedRounds extends KnownRounds {
     return Math.max(time + courtesy * clock.slotMs, this.#afterRivals(parent, turn, clock))
   }
 
-  /** A slot after the votes begin for a block that is here with a better claim to the same rank; 0: there is none. */
+  /**
+   * Returns the time one slot after voting opens for a known block with a better claim to the same
+   * rank, or 0 if there is no such block.
+   */
   #afterRivals(parent: BlockEntry, turn: Turn, clock: RoundClock): number {
     const family = this.#familyOn(parent)
     const isBetter = ({ header }: BlockEntry): boolean => header.rank === turn.rank && family.compare(header, { ...header, ...turn, proposer: this.#self }) < 0
@@ -406,16 +482,22 @@ export class RankedRounds extends KnownRounds {
     return rival === undefined ? 0 : family.voteTime(parent.state!, rival.header, clock) + clock.slotMs
   }
 
-  /** One block per parent (R6); the node itself may have a reason to wait. */
+  /**
+   * Emits a proposal, unless `proposeFrom` delays it, and records the parent so that it is used
+   * only once (R6).
+   */
   #useTurn(parent: BlockEntry, turn: Turn, tentative: boolean, now: number): void {
     if (!this.#hasCome(this.#proposeFrom(parent, turn, tentative, now), now)) return
     this.record(parent.height + 1).proposedOn.add(parent.hash)
     this.actions.push({ do: 'propose', parent, turn, tentative })
   }
 
-  // ------------------------------------------------------------------------------------- R3: notarise
+  // ---------------------------------------------------------------------------------- R3: notarise
 
-  /** R3: a validator votes for the best block whose time has come, and never for two of one proposer on one parent. */
+  /**
+   * Votes for the best block whose vote time has been reached, but never for two blocks by one
+   * proposer on the same parent (R3).
+   */
   #notarise(now: number): void {
     const record = this.record(this.#round)
     if (record.left || record.finalisePromise !== null || !this.#mayVote(this.#round)) return
@@ -441,18 +523,21 @@ export class RankedRounds extends KnownRounds {
     return true
   }
 
-  /** Blocks of the round on its notarised parents, best first. */
+  /** Returns the round's blocks that have a notarised parent, best first. */
   #ranked(record: RoundRecord): readonly BlockEntry[] {
     return record.ranked.among(this.tree.at(record.height), this.notarisedAt(record.height - 1), (a, b) => this.compare(a, b) || this.forks.bestFirst(a, b))
   }
 
-  /** Where bodies come only when they are asked for, the best block's is wanted, half a slot before its time, and the next ones' as long as none comes. */
+  /**
+   * In compact families, where bodies are sent on request, requests each body half a slot before
+   * its vote time. It goes through the blocks best first and stops at one that already has a body.
+   */
   #wantBodies(now: number): void {
     if (!this.family.compact) return
     const record = this.record(this.#round)
     for (const entry of this.#ranked(record)) {
       if (entry.invalid !== null || isDisqualified(record, entry)) continue
-      // One that is dated far ahead keeps nobody from the next.
+      // A block dated far in the future must not hold up the blocks ranked after it.
       if (!this.#hasCome(this.#wantedAt(entry, this.tree.get(entry.parent)!), now)) continue
       if (entry.transactions === null) record.wanted.add(entry.hash)
       else if (this.followsAnchor(entry)) return
@@ -463,7 +548,10 @@ export class RankedRounds extends KnownRounds {
     return this.timeOf(entry, parent) - this.#slotOn(parent) / 2
   }
 
-  /** R6: nothing is signed before this row is on the disk. */
+  /**
+   * Asks the node to persist a vote record. The vote is signed only after that write completes
+   * (R6).
+   */
   #store(kind: VoteRow['kind'], entry: BlockEntry): void {
     this.actions.push({ do: 'store', row: { kind, height: entry.height, hash: entry.hash, parent: entry.parent }, entry })
   }
@@ -475,16 +563,18 @@ export class RankedRounds extends KnownRounds {
     }
   }
 
-  // ------------------------------------------------------------------------- R4: a certificate ends a round
+  // ---------------------------------------------------------------------------- R4: ending a round
 
   /**
-   * R4: a certificate ends its round and all before it.
-   * @param speaks whether this node may promise anything: if not, only what is final ends a round
+   * Enters the round after the highest certified one. A certificate ends its own round and all
+   * earlier rounds (R4).
+   * @param isActive Whether this node may vote. If not, only finality ends a round.
    */
   #enterNewest(now: number, speaks: boolean): void {
     let newest = Math.max(this.tree.final.height, this.#round - 1)
     if (speaks) for (const { height } of this.book.open()) if (height > newest && this.notarisedAt(height).length > 0) newest = height
-    // After a jump over many final heights their records are gone for good.
+    // Start within the retention window, because a jump over many final heights discards the older
+    // records.
     for (let height = Math.max(this.#round, this.tree.final.height - KEPT_FINAL_BLOCKS); height <= newest; height++) this.#leave(this.record(height))
     if (newest >= this.#round) this.#enter(newest + 1, now)
   }
@@ -502,9 +592,12 @@ export class RankedRounds extends KnownRounds {
     this.#finalise(record, winner)
   }
 
-  // ------------------------------------------------------------------------------------- R5: finalise
+  // ---------------------------------------------------------------------------------- R5: finalise
 
-  /** R5: on leaving a round, a validator that has notarised nothing but the winner signs a finalisation. */
+  /**
+   * Votes to finalise the round's winner, provided that this node notarised no other block in the
+   * round (R5).
+   */
   #finalise(record: RoundRecord, winner: BlockEntry): void {
     const { height } = record
     if (height <= this.tree.final.height || !this.#mayVote(height)) return
@@ -513,17 +606,22 @@ export class RankedRounds extends KnownRounds {
     this.#store('finalise', winner)
   }
 
-  /** Promises bind that are stored, and those on their way to the store. */
+  /** Both persisted notarisations and those still being written count. */
   protected mayFinalise(record: RoundRecord, winner: string): boolean {
     return [...record.promised].every(hash => hash === winner)
   }
 
-  /** R15: after a checkpoint, a validator votes only for blocks whose branch carries it. */
+  /**
+   * After a recovery checkpoint, a validator votes only for blocks whose branch carries it (R15).
+   */
   protected followsAnchor(entry: BlockEntry): boolean {
     return !this.#knowsLeaving || this.pendingAnchor.isOn(() => this.tree.path(this.tree.final, entry))
   }
 
-  /** R5, second half: a quorum of finalisations makes a block final, with all before it. */
+  /**
+   * Finalises the highest valid block that has a finalisation certificate, along with its ancestors
+   * (R5).
+   */
   #finaliseKnown(): void {
     const known = [...this.book.open()].filter(({ finalisation, height }) => finalisation !== null && height > this.tree.final.height)
     for (const { finalisation } of known.sort((a, b) => b.height - a.height)) {
@@ -542,9 +640,12 @@ export class RankedRounds extends KnownRounds {
     this.book.close(entry.height)
   }
 
-  // --------------------------------------------------------------------------------- without a quorum
+  // -------------------------------------------------------------------------------- stalled rounds
 
-  /** Since when this round has been going on without a certificate although it should have one; null while all is well. */
+  /**
+   * Returns the time at which the current round stalled for lack of a certificate, or null if it is
+   * not stalled.
+   */
   stalledSince(now: number): number | null {
     const parent = this.notarisedAt(this.#round - 1)[0]
     if (parent === undefined) return null
@@ -552,13 +653,19 @@ export class RankedRounds extends KnownRounds {
     return this.#hasCome(since, now) ? since : null
   }
 
-  /** Fork choice: the best notarised block, and while the round is stalled the deepest tentative branch on it. */
+  /**
+   * Returns the fork-choice head. This is the best notarised block or, while the round is stalled,
+   * the tip of the deepest tentative branch on it.
+   */
   head(now: number): BlockEntry {
     const notarised = this.notarisedAt(this.#round - 1)[0] ?? this.tree.final
     return this.stalledSince(now) === null ? notarised : this.forks.deepestOn(notarised, time => this.#hasCome(time, now))
   }
 
-  /** R2 on a tentative chain: turns are used there as well, up to a number of heights above the final block. */
+  /**
+   * Proposes on the tentative chain while the round is stalled (R2), up to a limited number of
+   * heights above the final block.
+   */
   #proposeTentatively(now: number): void {
     const stalled = this.stalledSince(now)
     if (stalled === null) return
@@ -566,7 +673,9 @@ export class RankedRounds extends KnownRounds {
     const height = parent.height + 1
     const longest = this.leak.after > 0 ? HEIGHT_WINDOW : MAX_TENTATIVE_HEIGHTS
     if (height === this.#round || height > this.tree.final.height + longest || this.record(height).proposedOn.has(parent.hash)) return
-    // Nobody has entered this round; for its turns it begins when the block could be made here. Turns that passed while this node was away are not made up for: the parent may be new.
+    // No node has entered this round, so its turns are timed from when this node could first have
+    // built the block. Turns that passed while the node was offline are not caught up, because the
+    // parent may have only just arrived.
     const anchor = this.dueAt(parent)
     const clock = { start: Math.max(stalled, anchor, parent.seenAt), anchor, slotMs: parent.state!.config.slotMs }
     const family = this.#familyOn(parent)
@@ -576,8 +685,9 @@ export class RankedRounds extends KnownRounds {
   }
 
   /**
-   * R12: a tentative chain has grown so long that nobody can be expected back. All rounds up to the
-   * leak's height are left for good, and members who are alive on the branch vote in the next one.
+   * Starts an inactivity leak once the tentative chain is so long that the missing validators are
+   * not expected back (R12). The node permanently abandons all rounds up to the leak height, and
+   * the members active on the branch vote in the next round.
    */
   #leakOut(now: number): void {
     if (this.leak.after === 0 || this.stalledSince(now) === null) return
@@ -589,7 +699,9 @@ export class RankedRounds extends KnownRounds {
     this.actions.push({ do: 'leaked', height, set })
   }
 
-  /** Certified blocks whose body is missing here, and those it takes to vote on. */
+  /**
+   * Returns the hashes of blocks whose body is missing and that are certified or needed for voting.
+   */
   missingBodies(): string[] {
     return missingBodies(this.tree, this.book.open(), this.#round)
   }

@@ -1,4 +1,4 @@
-/** R14: how much of a validator set must abstain before the authority may replace it. */
+/** Defines how much of a validator set must abstain before the authority may replace it (R14). */
 import { isNobody } from '../genesis'
 import type { Genesis } from '../schema'
 import { LEAVING_RULES } from '../state/version'
@@ -20,7 +20,8 @@ export function recoveryModeOf({ authority, membership }: Genesis, rulesVersion:
 
 /**
  * Whether the abstaining weight denies the rest of the set a quorum. Honest abstainers must hold a
- * third of the total, and `proven` allows for the largest Byzantine weight below a third among them.
+ * third of the total, and `proven` allows for the largest Byzantine weight below a third among
+ * them.
  */
 export function blocksQuorum(mode: RecoveryMode, abstaining: number, total: number): boolean {
   const byzantine = mode === 'proven' ? Math.ceil(total / 3) - 1 : 0

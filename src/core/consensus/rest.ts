@@ -1,6 +1,7 @@
 /**
- * R13: an abstention (a `Rest` on the wire and in the database). A validator that abstains from
- * height h finalises no block at or above h and notarises none above h, until the abstention expires.
+ * Abstentions (R13), called `rest` on the wire and in the database. A validator that abstains from
+ * height h finalises no block at or above h and notarises none above h, until the abstention
+ * expires.
  */
 import type { Genesis } from '../schema'
 import { restOfText, textOfRest } from './restRow'
@@ -10,33 +11,44 @@ import type { VoteRow } from './voteGuard'
 
 export type { Rest } from './restRow'
 
-/** The `until` of a validator that leaves: no checkpoint ends it, only the authority's release. */
+/**
+ * The `until` value of a validator that leaves. No checkpoint ends such an abstention; only a
+ * release from the authority does.
+ */
 export const GOODBYE = 0xffff_ffff
 
-/** Whether the promise binds at this height. Above `lastVoteHeight` sets are in force that were decided later. */
+/**
+ * Returns whether the abstention covers this height. It expires after `lastVoteHeight`, because the
+ * sets above that height were decided after it began.
+ */
 export function restsAt(rest: Rest | null, height: number, genesis: Genesis): boolean {
   return rest !== null && height >= rest.from && height <= lastVoteHeight(rest.from, genesis)
 }
 
 /**
- * Whether the validator keeps from voting at this height. It also stays silent below `from`, where
- * a restart can put it and where an abstention that this one replaced may still be relied on.
+ * Returns whether the abstention stops the validator from voting at this height. Unlike
+ * `abstainsAt`, this includes heights below `from`. A restart can put the validator there, and the
+ * authority may still rely on an earlier abstention that this one replaced.
  */
 export function silences(rest: Rest | null, height: number, genesis: Genesis): boolean {
   return rest !== null && height <= lastVoteHeight(rest.from, genesis)
 }
 
-// ------------------------------------------------------------------------------- how it is kept (R6)
+// -------------------------------------------------------------------------------- persistence (R6)
 
 /**
- * A rest among the stored promises. It stands at the last height at which it binds, so that it stays
- * for as long as it matters, whatever becomes final meanwhile. `until` 0: it has ended.
+ * Encodes an abstention as a vote record. The row is stored at the last height that the abstention
+ * covers, so advancing finality cannot prune it while it still applies. An `until` of 0 records
+ * that the abstention has ended.
  */
 export function rowOfRest(rest: Rest, serial: number, genesis: Pick<Genesis, 'epochLength' | 'lookahead'>): VoteRow {
   return { kind: 'rest', height: lastVoteHeight(rest.from, genesis), hash: textOfRest(rest, serial), parent: NO_PARENT }
 }
 
-/** @returns null for a rest that has ended, and where there is none */
+/**
+ * Returns the newest stored abstention and its serial number. The abstention is null if there is
+ * none or it has ended.
+ */
 export function restOfRows(rows: readonly VoteRow[]): { rest: Rest | null; serial: number } {
   let newest = { rest: null as Rest | null, serial: 0 }
   for (const { kind, hash } of rows) {

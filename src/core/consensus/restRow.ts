@@ -1,17 +1,20 @@
-/** How a rest (R13) is written down among the promises: in the place of a block's hash. */
+/** Encodes an abstention (R13) into the block hash field of a vote record. */
 
 export interface Rest {
-  /** The first height that it binds. */
+  /** The first height that the abstention covers. */
   readonly from: number
-  /** An anchor of this height or above ends it. */
+  /** A recovery checkpoint at or above this height ends the abstention. */
   readonly until: number
 }
 
-/** Hex digits of one number of the row, and of the hash in whose place they stand. */
+/** The widths, in hex digits, of each encoded number and of the hash field that holds them. */
 const DIGITS = 8
 const HASH_DIGITS = 64
 
-/** @param rest with `until` 0: it has ended @param serial of several the highest counts */
+/**
+ * Encodes an abstention as 64 hex digits. An `until` of 0 means that it has ended.
+ * @param serial Orders the stored abstentions. The highest one is current.
+ */
 export function textOfRest({ from, until }: Rest, serial: number): string {
   return [from, until, serial]
     .map(value => value.toString(16).padStart(DIGITS, '0'))

@@ -1,22 +1,24 @@
-/** The records of all rounds that a node still knows something about. */
+/** Holds a node's round records, indexed by height. */
 import { KEPT_FINAL_BLOCKS } from '../limits'
 import { RoundRecord } from './roundRecord'
 
 export class RoundBook {
   /**
-   * Of heights that were not final when the rules last looked: all that they go through again and
-   * again.
+   * The records of heights that were not final at the last evaluation of the rules. The rules
+   * iterate only over these.
    */
   readonly #open = new Map<number, RoundRecord>()
-  /** Of final heights, for the screen and for nodes that come later. */
+  /**
+   * The records of recent final heights, retained for display and for peers that are catching up.
+   */
   readonly #past = new Map<number, RoundRecord>()
 
-  /** In the order in which something became known about them. */
+  /** Returns the records of unfinalised heights in order of creation. */
   open(): IterableIterator<RoundRecord> {
     return this.#open.values()
   }
 
-  /** The record of a height, which begins now if there is none. */
+  /** Returns the record of a height, creating it if necessary. */
   at(height: number): RoundRecord {
     let record = this.peek(height)
     if (record === undefined) this.#open.set(height, (record = new RoundRecord(height)))
@@ -27,7 +29,10 @@ export class RoundBook {
     return this.#open.get(height) ?? this.#past.get(height)
   }
 
-  /** Records of final heights are kept for a while; promises are the store's business. */
+  /**
+   * Moves the records up to the final height out of the open set and discards the oldest ones.
+   * Persisted vote records are pruned separately, by the store.
+   */
   close(final: number): void {
     for (const [height, record] of this.#open) {
       if (height > final) continue
@@ -37,7 +42,10 @@ export class RoundBook {
     for (const height of this.#past.keys()) if (height < final - KEPT_FINAL_BLOCKS) this.#past.delete(height)
   }
 
-  /** The chain begins anew above this height: what was known below it has no meaning any more. */
+  /**
+   * Discards all records up to this height, after the chain has been restarted from a snapshot
+   * there.
+   */
   dropUpTo(final: number): void {
     for (const height of this.#open.keys()) if (height <= final) this.#open.delete(height)
     this.#past.clear()

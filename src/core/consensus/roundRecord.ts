@@ -1,6 +1,6 @@
 /**
- * What one node knows and has promised at one height. Plain bookkeeping; the rules are in
- * rankedRounds.ts.
+ * Records the votes, the certificates and this node's own signatures at one height. The rules that
+ * use this data are in rankedRounds.ts.
  */
 import { equalBytes, hexOf, toHex } from '../bytes'
 import { MAX_PROPOSALS_PER_HEIGHT } from '../limits'
@@ -15,41 +15,49 @@ import { certificateOf } from './certificates'
 import { RankedBlocks } from './rankedBlocks'
 
 /**
- * Different hashes one voter may notarise at a height before those of unknown blocks are ignored.
- * Of known ones as many count as the tree holds at once: an honest node may need any of them.
+ * Once a voter has voted for this many hashes at a height, its votes for further unknown blocks are
+ * ignored. For known blocks the limit is the tree's capacity per height, because an honest node may
+ * have to vote for any of them.
  */
 export const MAX_HASHES_PER_VOTER = 16
 
 type Votes = Map<string, Ballot>
 
 export class RoundRecord {
-  /** This node's clock when it entered the round; null while it has not. */
+  /** The local time at which this node entered the round, or null if it has not. */
   enteredAt: number | null = null
   left = false
   /** Votes by block hash. */
   readonly notarise: Votes = new Map()
   readonly finalise: Votes = new Map()
-  /** By block hash, in the order in which they became known. */
+  /** Notarisation certificates by block hash, in order of arrival. */
   readonly notarisations = new Map<string, Certificate>()
   finalisation: Certificate | null = null
-  /** `parent/proposer` of those caught with two blocks on one parent (R3). */
+  /** The `parent/proposer` keys of proposers that equivocated (R3). */
   readonly disqualified = new Set<string>()
-  /** Hashes this node has promised to notarise, stored or being stored: both bind (R5). */
+  /**
+   * The hashes that this node has committed to notarise. They bind it even while the vote record is
+   * still being written (R5).
+   */
   readonly promised = new Set<string>()
-  /** The hash this node has promised to finalise. */
+  /** The hash that this node has committed to finalise. */
   finalisePromise: string | null = null
   /**
-   * Blocks without a body whose time comes near while nothing better is here (`Family.compact`).
+   * Blocks whose body must be fetched, because their vote time is near and no better block is
+   * available (see `Family.compact`).
    */
   readonly wanted = new Set<string>()
-  /** Parents this node has proposed on. */
+  /** The hashes of the parents on which this node has proposed. */
   readonly proposedOn = new Set<string>()
-  /** This node's own turn by parent hash; null: none. */
+  /** This node's turn by parent hash, or null where it has none. */
   readonly turns = new Map<string, Turn | null>()
   readonly ranked = new RankedBlocks()
-  /** Voters whose contradiction has been told. */
+  /** Voters whose conflicting votes have already been reported. */
   readonly #exposed = new Set<string>()
-  /** The block of the first vote, and whether any was for another: without that nobody contradicts itself. */
+  /**
+   * The block hash of the first vote, and whether any vote named another block. Conflicting votes
+   * are possible only in that case.
+   */
   #firstHash: string | null = null
   #isContested = false
 
@@ -60,10 +68,11 @@ export class RoundRecord {
   }
 
   /**
-   * Counts one verified vote of a member, per kind and hash.
-   * @param tree tells whether the block is here
-   * @param now this node's clock, ms
-   * @returns the certificate it completes; null when it completes none; else why it does not count
+   * Counts a member's verified vote towards its kind and block hash.
+   * @param tree Used to check whether the block is known.
+   * @param now The local time in ms.
+   * @returns The certificate that the vote completes, null if it was counted without completing
+   *   one, or the reason it was not counted.
    */
   count(vote: Vote, set: ValidatorSet, tree: Pick<BlockTree, 'get'>, now: number): Certificate | null | 'duplicate' | 'too-many' {
     const votes = vote.kind === VOTE_NOTARISE ? this.notarise : this.finalise
@@ -72,8 +81,8 @@ export class RoundRecord {
     let ballot = votes.get(hash)
     if (ballot?.has(voter)) return 'duplicate'
     if (ballot === undefined) {
-      // Per voter only: a bound on all hashes together would let liars crowd out the hash that the
-      // others vote for.
+      // The limit is per voter. A limit on all hashes together would let Byzantine voters crowd out
+      // the hash that the honest ones vote for.
       const bound = tree.get(hash) === undefined ? MAX_HASHES_PER_VOTER : MAX_PROPOSALS_PER_HEIGHT
       if (hashesOf(votes, voter) >= bound) return 'too-many'
       votes.set(hash, (ballot = new Ballot(set, now)))
@@ -85,7 +94,7 @@ export class RoundRecord {
     return known ? null : certificateOf(vote.kind, vote.height, vote.hash, ballot.inOrder())
   }
 
-  /** @returns false: there is one already */
+  /** @returns False if an equivalent certificate is already recorded. */
   keep(certificate: Certificate): boolean {
     const hash = hexOf(certificate.hash)
     if (certificate.kind === VOTE_FINALISE ? this.finalisation !== null : this.notarisations.has(hash)) return false
@@ -94,7 +103,7 @@ export class RoundRecord {
     return true
   }
 
-  /** The certificate that this block has, of either kind. */
+  /** Returns this block's certificate of either kind, or null if it has none. */
   proofOf(hash: string): Certificate | null {
     const notarisation = this.notarisations.get(hash)
     if (notarisation !== undefined) return notarisation
@@ -102,9 +111,9 @@ export class RoundRecord {
   }
 
   /**
-   * Two finalisations, or a finalisation beside a notarisation of another block, by the voter of
-   * this vote. Told once per voter.
-   * @returns the two votes in the order in which evidence takes them
+   * Finds conflicting votes by this vote's voter: two finalisations, or a finalisation and a
+   * notarisation of another block. Each voter is reported only once.
+   * @returns The two votes in the order required for evidence, or null.
    */
   contradiction(vote: Vote): { first: Vote; second: Vote } | null {
     if (!this.#isContested || this.finalise.size === 0) return null
@@ -118,7 +127,9 @@ export class RoundRecord {
     return second.kind === VOTE_FINALISE && toHex(first.hash) > toHex(second.hash) ? { first: second, second: first } : { first, second }
   }
 
-  /** The validator set of this height was replaced. */
+  /**
+   * Discards the counted votes and certificates after the validator set of this height is replaced.
+   */
   forgetVotes(): void {
     this.notarise.clear()
     this.finalise.clear()
@@ -128,7 +139,10 @@ export class RoundRecord {
     this.turns.clear()
   }
 
-  /** Weight that has voted for this block, by the set that the votes were counted under. */
+  /**
+   * Returns the weight that has voted for this block, under the set in force when each vote was
+   * counted.
+   */
   weightOf(kind: number, hash: string): number {
     return this.ballot(kind, hash)?.weight ?? 0
   }
@@ -136,7 +150,10 @@ export class RoundRecord {
 
 const hashesOf = (votes: Votes, voter: string): number => [...votes.values()].filter(others => others.has(voter)).length
 
-/** A vote of this voter for another hash than `other`'s. */
+/**
+ * Returns a vote by this voter for a different block than `other`, or for any block if `other` is
+ * null.
+ */
 function voteOf(votes: Votes, voter: string, other: Vote | null): Vote | null {
   for (const others of votes.values()) {
     const vote = others.get(voter)

@@ -1,6 +1,6 @@
 /**
- * R3: two blocks of one proposer on one parent. Together they are evidence, and the proposer loses
- * the round.
+ * Detects equivocation, which is two blocks by one proposer on the same parent (R3). The pair is
+ * evidence against the proposer and disqualifies it for the round.
  */
 import { equalBytes, toHex } from '../bytes'
 import type { BlockEntry, BlockTree } from '../chain/blockTree'
@@ -22,7 +22,10 @@ function placeOf(entry: BlockEntry): string {
   return `${entry.parent}/${toHex(entry.header.proposer)}`
 }
 
-/** Whether this node has promised to notarise the other block of this proposer. */
+/**
+ * Returns whether this node has committed to notarise a different block by the same proposer on the
+ * same parent.
+ */
 export function hasPromisedTwin(tree: BlockTree, record: RoundRecord, entry: BlockEntry): boolean {
   for (const hash of record.promised) {
     const other = tree.get(hash)
@@ -32,8 +35,8 @@ export function hasPromisedTwin(tree: BlockTree, record: RoundRecord, entry: Blo
 }
 
 /**
- * A proposer that was voted for with one block and shows another loses the round, whichever is
- * looked at first.
+ * Disqualifies each proposer that this node voted for and that has since produced a second block.
+ * This runs before voting, so the result does not depend on which block is examined first.
  */
 export function disqualifyTwins(tree: BlockTree, record: RoundRecord): void {
   for (const hash of record.promised) {

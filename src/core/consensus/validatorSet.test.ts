@@ -27,12 +27,12 @@ const alive = (agents: AgentRecord[], height: number) => agents.filter(each => i
 const numbers = (agents: AgentRecord[], height = 1, limits = rules) => committee(alive(agents, height), [], height, limits).map(seat => seat.publicKey[0])
 
 describe('epochs', () => {
-  it('heights 1 … E are epoch 0, E + 1 … 2E epoch 1', () => {
+  it('assigns heights 1 to E to epoch 0 and heights E + 1 to 2E to epoch 1', () => {
     expect([0, 1, 8, 9, 16, 17].map(height => epochOf(height, 8))).toEqual([0, 0, 0, 1, 1, 2])
     expect([0, 1, 7, 8, 9, 16].map(height => isLastOfEpoch(height, 8))).toEqual([false, false, false, true, false, true])
   })
 
-  it('the last height of an epoch and the next belong to neighbours', () => {
+  it('advances the epoch by one exactly after the last height of an epoch', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 1_000_000 }), fc.integer({ min: 1, max: 500 }), (height, length) => {
         expect(epochOf(height + 1, length) - epochOf(height, length)).toBe(isLastOfEpoch(height, length) ? 1 : 0)
@@ -41,14 +41,14 @@ describe('epochs', () => {
   })
 })
 
-describe('committee', () => {
-  it('below minCommittee only the longest-registered living member votes; from it on all do', () => {
+describe('selectCommittee', () => {
+  it('selects only the longest-registered live member below minCommittee, and all members otherwise', () => {
     const agents = [agent(3, { registeredAt: 5 }), agent(1, { registeredAt: 9 }), agent(2, { registeredAt: 7 })]
     expect(numbers(agents)).toEqual([3])
     expect(numbers([...agents, agent(4, { registeredAt: 6 })])).toEqual([3, 4, 2, 1])
   })
 
-  it('with too few for another set the one before it stays, as long as one of its members is here', () => {
+  it('keeps the previous set below minCommittee as long as one of its members is present', () => {
     const agents = [1, 2, 3, 4].map(number => agent(number, { registeredAt: number }))
     const seats = (here: number[], last: number[]) =>
       committee(
@@ -64,7 +64,7 @@ describe('committee', () => {
     expect(seats([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
   })
 
-  it('members of equal age are ordered by key, and the order of the registry does not matter', () => {
+  it('selects the same members in the same order regardless of registry order', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 1, max: 250 }), { minLength: 1, maxLength: 12 }),
@@ -77,7 +77,7 @@ describe('committee', () => {
     )
   })
 
-  it('the silent, the departed and the penalised have no seat', () => {
+  it('excludes agents that are inactive, have left or are penalised', () => {
     const agents = [
       agent(1, { lastHeartbeat: 80 }),
       agent(2, { lastHeartbeat: 83 }),
@@ -89,7 +89,7 @@ describe('committee', () => {
     expect(numbers(agents, 96, { ...rules, minCommittee: 1 })).toEqual([1, 2])
   })
 
-  it('never more seats than MAX_VALIDATORS, the seniors first, each of weight 1', () => {
+  it('selects at most MAX_VALIDATORS members by seniority, each with weight 1', () => {
     const agents = Array.from({ length: MAX_VALIDATORS + 40 }, (_, i) =>
       agent(i, { publicKey: new Uint8Array(32).fill(i & 255).fill(i >> 8, 0, 1), registeredAt: 1000 - i })
     )
@@ -100,7 +100,7 @@ describe('committee', () => {
   })
 })
 
-/** Weights by the number of each agent, in the order of the seats. */
+/** Returns the selected members as `[agent number, weight]` pairs, in set order. */
 const weights = (agents: AgentRecord[], plots: Plot[], height: number, membership: number) =>
   committee(
     agents.filter(each => isAlive(each, height, 10_000)),
@@ -109,7 +109,7 @@ const weights = (agents: AgentRecord[], plots: Plot[], height: number, membershi
     { minCommittee: 1, membership }
   ).map(({ publicKey, weight }) => [publicKey[0], weight])
 
-describe('weights by space (PROTOCOL §2, F-46)', () => {
+describe('voting weight by registered space', () => {
   const plot = (owner: number, leaves: number, registeredAt = 0): Plot => ({
     owner: new Uint8Array(32).fill(owner),
     seed: new Uint8Array(32),
@@ -121,7 +121,7 @@ describe('weights by space (PROTOCOL §2, F-46)', () => {
   const agents = [1, 2, 3, 4].map(number => agent(number))
   const bySpace = (plots: Plot[], height = 1) => weights(agents, plots, height, MEMBERSHIP_SPACE)
 
-  it('one for each 64 leaves, all plots of an owner together; who has fewer has no vote', () => {
+  it('gives one unit per 64 leaves across an owner\'s plots, and no vote for fewer', () => {
     const plots = [plot(1, 256), plot(2, 256), plot(2, 128), plot(3, LEAVES_PER_WEIGHT / 2)]
     expect(bySpace(plots)).toEqual([
       [1, 4],
@@ -134,7 +134,7 @@ describe('weights by space (PROTOCOL §2, F-46)', () => {
     ])
   })
 
-  it('no more than twice the median: one invented plot beside seven that came by themselves has no third of the votes', () => {
+  it('caps weight at twice the median, so one huge plot among eight stays below a third', () => {
     const room = Array.from({ length: 8 }, (_, i) => agent(i + 1))
     const plots = room.map(({ publicKey }) => plot(publicKey[0]!, publicKey[0] === 8 ? 1 << 21 : 256))
     expect(weights(room, plots, 1, MEMBERSHIP_SPACE).map(([, weight]) => weight)).toEqual([4, 4, 4, 4, 4, 4, 4, 8])
@@ -144,7 +144,7 @@ describe('weights by space (PROTOCOL §2, F-46)', () => {
     ])
   })
 
-  it('a plot counts 16 blocks after its registration, that of the genesis at once', () => {
+  it('counts a plot 16 blocks after its registration, and a genesis plot immediately', () => {
     const plots = [plot(1, 64), plot(2, 64, 5)]
     expect(bySpace(plots, 4 + STAKE_AGE)).toEqual([[1, 1]])
     expect(bySpace(plots, 5 + STAKE_AGE)).toEqual([
@@ -153,17 +153,17 @@ describe('weights by space (PROTOCOL §2, F-46)', () => {
     ])
   })
 
-  it('space of who is not alive, or of nobody, has no vote; deposits count for nothing here', () => {
+  it('ignores deposits and the plots of departed, penalised or unregistered owners', () => {
     const some = [agent(1, { deposit: 1_000_000n }), agent(2, { status: AGENT_LEFT }), agent(3, { status: AGENT_PENALISED })]
     expect(weights(some, [plot(2, 640), plot(3, 640), plot(9, 640)], 1, MEMBERSHIP_SPACE)).toEqual([])
   })
 })
 
-describe('weights by stake (D-22, F-03)', () => {
+describe('voting weight by stake', () => {
   const BRONZE = TIERS[1]!.deposit
   const byStake = (agents: AgentRecord[], height = 1) => weights(agents, [], height, MEMBERSHIP_STAKE)
 
-  it('the tier of a deposit decides, at its exact border', () => {
+  it('uses the tier of the deposit, starting exactly at each tier\'s threshold', () => {
     const agents = TIERS.flatMap(({ deposit }, i) => [agent(10 * i + 1, { deposit }), agent(10 * i + 2, { deposit: deposit === 0n ? 0n : deposit - 1n })])
     expect(new Map(byStake(agents) as [number, number][])).toEqual(
       new Map([
@@ -176,7 +176,7 @@ describe('weights by stake (D-22, F-03)', () => {
     )
   })
 
-  it('a deposit counts 16 blocks after its last change', () => {
+  it('counts a deposit 16 blocks after its last change', () => {
     const agents = [agent(1, { deposit: BRONZE }), agent(2, { deposit: BRONZE, depositedAt: 7 })]
     expect(byStake(agents, 6 + STAKE_AGE)).toEqual([[1, 1]])
     expect(byStake(agents, 7 + STAKE_AGE)).toEqual([
@@ -185,12 +185,12 @@ describe('weights by stake (D-22, F-03)', () => {
     ])
   })
 
-  it('what newcomers are given is no vote, however many register', () => {
+  it('gives no vote for the registration grant, however many agents register', () => {
     const { registrationGrant } = createNetwork(1).genesis
     expect(byStake(Array.from({ length: 50 }, (_, i) => agent(i + 1, { deposit: registrationGrant })))).toEqual([])
   })
 
-  it('open and invited rooms count heads, whatever is deposited', () => {
+  it('gives every member weight 1 in open and invited rooms, regardless of deposits', () => {
     const agents = [agent(1, { deposit: 1_000_000n }), agent(2)]
     for (const membership of [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED])
       expect(weights(agents, [], 1, membership)).toEqual([
@@ -200,15 +200,15 @@ describe('weights by stake (D-22, F-03)', () => {
   })
 })
 
-describe('R9: the set of an epoch is the registry `lookahead` epochs before it begins', () => {
-  it('with a look-ahead of one, a newcomer of epoch 0 votes from epoch 2 on', () => {
+describe('validator set look-ahead (R9)', () => {
+  it('lets an agent that registers in epoch 0 vote from epoch 2 with a look-ahead of one', () => {
     const network = createNetwork(1, { epochLength: 3, lookahead: 1, minCommittee: 1, heartbeatTtl: 100 })
     const newcomer = signerAt(50)
     const sets: number[][] = []
     let parent = network.tree.final
     for (let height = 1; height <= 9; height++) {
       const transactions = height === 2 ? [compose.register(network.networkId, newcomer, 'Nina')] : []
-      // A registered agent has a rank, too: take the founder's.
+      // The newcomer is ranked too, so look up the founder's rank.
       const rank = network.rules
         .familyOf(parent.state!)
         .ranking(parent.state!)
@@ -233,7 +233,7 @@ describe('R9: the set of an epoch is the registry `lookahead` epochs before it b
     ])
   })
 
-  it('with the look-ahead of a playground it votes three epochs later, and every set in between is known', () => {
+  it('lets that agent vote from epoch 4 with a look-ahead of three, and lists every set in between', () => {
     const network = createNetwork(1, { epochLength: 2, lookahead: 3, minCommittee: 1, heartbeatTtl: 100 })
     let parent = network.tree.final
     const totals: number[][] = []
@@ -247,13 +247,13 @@ describe('R9: the set of an epoch is the registry `lookahead` epochs before it b
       totals.push(parent.state!.sets.map(({ total }) => total))
     }
     expect(totals[0]).toEqual([1, 1, 1, 1])
-    // Height 2 closes epoch 0: its registry decides epoch 4, which begins at height 9.
+    // Height 2 ends epoch 0, and its registry decides epoch 4, which begins at height 9.
     expect(totals[1]).toEqual([1, 1, 1, 2])
     expect(totals[6]).toEqual([1, 2, 2, 2])
     expect(totals[7]).toEqual([2, 2, 2, 2])
   })
 
-  it('when nobody is alive the old set stays: the chain can still be woken', () => {
+  it('keeps the old set when no agent is live, so that the chain can resume', () => {
     const network = createNetwork(4, { epochLength: 2, heartbeatTtl: 2 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {

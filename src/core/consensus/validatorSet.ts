@@ -1,39 +1,51 @@
 /**
- * Who votes (R9). The registry at the last block of an epoch decides the set of a later epoch, `lookahead` epochs on, so everybody knows it long before it matters.
+ * Selects the validator sets (R9). The agent registry at the last block of an epoch decides the set
+ * of a later epoch, `lookahead` epochs after the next, so every node knows a set well before it
+ * takes effect.
  *
- * A set of two or three is stopped by any single closed tab, while it tolerates no liar either (f = 0). Therefore the committee stays with
- * the longest-registered living member until `minCommittee` members are there; then all of them vote.
+ * A set of two or three tolerates no Byzantine member (f = 0) and halts when a single tab closes.
+ * The longest-registered live member therefore validates alone until `minCommittee` members are
+ * present, and from then on all of them vote.
  */
 import { compareBytes, equalBytes, toHex } from '../bytes'
 import { MAX_VALIDATORS } from '../limits'
 import type { AgentRecord, Genesis, Plot, ValidatorEntry } from '../schema'
 import { votingPower } from '../state/stake'
 
-/** Whoever registers counts 1. */
+/** Every registered agent has weight 1. */
 export const MEMBERSHIP_OPEN = 1
-/** Only agents of the genesis, and those whom the authority invites; each counts 1. */
+/** Only genesis agents and those invited by the authority are members, each with weight 1. */
 export const MEMBERSHIP_INVITED = 2
-/** The deposit decides: its tier's voting power, once it is old enough. */
+/** An agent's weight is the voting power of its deposit's tier, once the deposit has matured. */
 export const MEMBERSHIP_STAKE = 3
-/** Space decides: what plots have shown lately. Before version 6 of the rules registered leaves, up to a cap; nobody checked that they exist. */
+/**
+ * An agent's weight is the space that its plots have recently proved. Before rules version 6, it is
+ * the capped number of registered leaves, whose existence was not verified.
+ */
 export const MEMBERSHIP_SPACE = 4
 export const MEMBERSHIPS: readonly number[] = [MEMBERSHIP_OPEN, MEMBERSHIP_INVITED, MEMBERSHIP_STAKE, MEMBERSHIP_SPACE]
 
-/** Blocks after which a deposit or a plot counts in votes. */
+/** The number of blocks before a new deposit or plot adds voting weight. */
 export const STAKE_AGE = 16
-/** One unit of weight for so many leaves. */
+/** The number of registered plot leaves that give one unit of voting weight. */
 export const LEAVES_PER_WEIGHT = 64
-/** No agent's space weighs more than so many times the median: a registration costs nothing, and one alone must not stop a room. */
+/**
+ * Caps an agent's registered space at this multiple of the median. Registering a plot is free, so
+ * without a cap one agent could halt the room.
+ */
 const MAX_SPACE_MEDIANS = 2
 
-/** Where space decides: the register, or with newer rules pages that were proved lately, by public key (hex); null while too little was shown to go by. */
+/**
+ * The input for space-based weights. Older rules use the registered plots. Newer rules use the
+ * recently proved pages by public key (hex), which is null until enough proofs exist.
+ */
 export type Space = readonly Plot[] | { readonly proved: ReadonlyMap<string, number> | null }
 
 const isProved = (space: Space): space is Exclude<Space, readonly Plot[]> => 'proved' in space
 
 export type CommitteeRules = Pick<Genesis, 'minCommittee' | 'membership'>
 
-/** Epoch of a height; heights 1…E are epoch 0. */
+/** Returns the epoch of a height. Heights 1 to `epochLength` form epoch 0. */
 export function epochOf(height: number, epochLength: number): number {
   return height === 0 ? 0 : Math.floor((height - 1) / epochLength)
 }
@@ -42,7 +54,10 @@ export function isLastOfEpoch(height: number, epochLength: number): boolean {
   return height > 0 && height % epochLength === 0
 }
 
-/** R9: the last height at which an agent that left at this one may vote; the sets up to there had been decided by then. */
+/**
+ * Returns the last height at which an agent that left at `leftAt` may still vote, because the sets
+ * up to that height were already decided (R9).
+ */
 export function lastVoteHeight(leftAt: number, { epochLength, lookahead }: Pick<Genesis, 'epochLength' | 'lookahead'>): number {
   return (epochOf(leftAt, epochLength) + lookahead + 1) * epochLength
 }
@@ -51,12 +66,15 @@ function bySeniority(a: AgentRecord, b: AgentRecord): number {
   return a.registeredAt - b.registeredAt || compareBytes(a.publicKey, b.publicKey)
 }
 
-/** Old enough at `height`; what the genesis brought always is. */
+/**
+ * Returns whether a deposit or plot is old enough to count at `height`. Those from genesis always
+ * are.
+ */
 export function isRipe(since: number, height: number): boolean {
   return since === 0 || since + STAKE_AGE <= height
 }
 
-/** Weight in votes by public key (hex) where plots decide. */
+/** Returns the voting weight of each owner's mature plots, by public key (hex). */
 function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<string, number> {
   const leaves = new Map<string, number>()
   for (const plot of plots) {
@@ -65,20 +83,27 @@ function spaceWeights(plots: readonly Plot[], height: number): ReadonlyMap<strin
   return new Map([...leaves].map(([owner, count]) => [owner, Math.floor(count / LEAVES_PER_WEIGHT)]))
 }
 
-/** How much an agent's vote counts by the network's membership; 0: not at all. */
+/**
+ * Returns a function that gives an agent's voting weight under the membership mode. A weight of 0
+ * means no vote.
+ */
 function weigher(space: Space, height: number, membership: number): (agent: AgentRecord) => number {
   if (membership === MEMBERSHIP_STAKE) return agent => (isRipe(agent.depositedAt, height) ? votingPower(agent.deposit) : 0)
   if (membership !== MEMBERSHIP_SPACE) return () => 1
   if (isProved(space)) {
     const { proved } = space
-    // A room begins with those who opened it, each alike.
+    // Until enough space has been proved, the founders vote with equal weight.
     return proved === null ? agent => Number(agent.registeredAt === 0) : agent => proved.get(toHex(agent.publicKey)) ?? 0
   }
   const weights = spaceWeights(space, height)
   return agent => weights.get(toHex(agent.publicKey)) ?? 0
 }
 
-/** Who has a weight by the network's membership, alive or not. @param height the block whose registry this is */
+/**
+ * Returns the agents with a positive weight under the membership mode, whether or not they are
+ * live.
+ * @param height The height of the block whose registry is being read.
+ */
 export function weighted(agents: readonly AgentRecord[], space: Space, height: number, membership: number): { agent: AgentRecord; weight: number }[] {
   const weightOf = weigher(space, height, membership)
   const members = agents.map(agent => ({ agent, weight: weightOf(agent) })).filter(({ weight }) => weight > 0)
@@ -88,11 +113,15 @@ export function weighted(agents: readonly AgentRecord[], space: Space, height: n
 }
 
 /**
- * @param here the agents that are here
- * @param height the block whose registry this is
- * @param last the set before this one, which stays while too few are here for another: whoever comes
- * first must not decide alone because somebody has left. Null where the senior does
- * @returns at most MAX_VALIDATORS entries, the seniors first, and where proved space decides the largest; empty only when nobody with a weight is here (the caller keeps the old set)
+ * Selects the members of a future validator set.
+ * @param present The agents that are currently live.
+ * @param height The height of the block whose registry is being read.
+ * @param last The previous set. It is reused while too few agents are present for a new set and one
+ *   of its members remains, so that a departure does not leave one agent deciding alone. If null,
+ *   the senior agent takes over instead.
+ * @returns At most MAX_VALIDATORS entries, by seniority or, for proved space, largest first. The
+ *   result is empty only if no present agent has weight, in which case the caller reuses the old
+ *   set.
  */
 export function committee(
   here: readonly AgentRecord[],
@@ -101,7 +130,7 @@ export function committee(
   rules: CommitteeRules,
   last: readonly ValidatorEntry[] | null = null
 ): readonly ValidatorEntry[] {
-  // Small plots that came early must not keep the space itself out of a full set.
+  // Sort proved space by size, so that small early plots cannot keep large ones out of a full set.
   const isBySize = rules.membership === MEMBERSHIP_SPACE && isProved(space)
   const alive = weighted(here, space, height, rules.membership).sort((a, b) => (isBySize ? b.weight - a.weight : 0) || bySeniority(a.agent, b.agent))
   const seats = alive.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))

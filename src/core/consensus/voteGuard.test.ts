@@ -10,7 +10,7 @@ const codeOf = (rows: VoteRow[], next: VoteRow, watermark = 0) => {
   return outcome.ok ? 'ok' : outcome.code
 }
 
-describe('R5, R6: what may still be signed at a height', () => {
+describe('admitVote (R5, R6)', () => {
   it.each<[string, VoteRow[], VoteRow, string]>([
     ['the first notarisation', [], row('notarise', 'A'), 'ok'],
     ['a second block may be notarised (R3)', [row('notarise', 'A')], row('notarise', 'B'), 'ok'],
@@ -35,7 +35,7 @@ describe('R5, R6: what may still be signed at a height', () => {
     expect(codeOf([...rows].reverse(), next), 'in any order').toBe(expected)
   })
 
-  it('R13: who may have signed something at a height cannot promise to have rested there, unless it did', () => {
+  it('rejects an abstention from a closed height unless it extends one that is in force (R13)', () => {
     const rest = (from: number, until: number, serial: number): VoteRow => row('rest', textOfRest({ from, until }, serial), 9)
     const [kept, longer, ended] = [rest(5, 5, 1), rest(5, 7, 2), rest(5, 0, 2)]
     expect(codeOf([], kept, 4)).toBe('ok')
@@ -46,7 +46,7 @@ describe('R5, R6: what may still be signed at a height', () => {
     expect(codeOf([kept], ended, 8)).toBe('ok')
   })
 
-  it('a refusal names the row that stands in the way', () => {
+  it('returns the conflicting row with a rejection', () => {
     expect(admitVote([row('notarise', 'A'), row('notarise', 'B')], 0, row('finalise', 'A'))).toEqual({
       ok: false,
       code: 'notarised-another',
@@ -54,7 +54,7 @@ describe('R5, R6: what may still be signed at a height', () => {
     })
   })
 
-  it('heights at and below the watermark are closed, whatever is asked', () => {
+  it('rejects proposals and votes at or below the watermark', () => {
     for (const kind of ['propose', 'notarise', 'finalise'] as const) {
       expect(codeOf([], row(kind, 'A'), 5)).toBe('below-watermark')
       expect(codeOf([row(kind, 'A')], row(kind, 'A'), 6)).toBe('below-watermark')
@@ -63,7 +63,7 @@ describe('R5, R6: what may still be signed at a height', () => {
   })
 })
 
-describe('S5: no sequence of admitted rows breaks a promise', () => {
+describe('admitVote over arbitrary sequences of rows (S5)', () => {
   const rows = fc.record({
     kind: fc.constantFrom<VoteRow['kind']>('propose', 'notarise', 'finalise'),
     height: fc.integer({ min: 1, max: 2 }),
@@ -71,7 +71,7 @@ describe('S5: no sequence of admitted rows breaks a promise', () => {
     parent: fc.constantFrom('P', 'Q')
   })
 
-  it('never finalise(h, B) with notarise(h, B′), never two finalisations, never two proposals on a parent; also across restarts', () => {
+  it('never admits a finalisation beside a vote for another block, or two proposals on one parent', () => {
     fc.assert(
       fc.property(fc.array(rows, { maxLength: 40 }), asked => {
         const stored: VoteRow[] = []

@@ -1,22 +1,30 @@
 /**
- * R5 and R6: which signatures a validator may still give at a height, decided from the rows it has already stored.
+ * Slashing protection (R5, R6). Decides from a validator's stored vote records whether it may sign
+ * another message at a height.
  *
- * The same function guards every store (IndexedDB, disk, memory), inside the transaction that also writes the row. So a reloaded tab, a
- * second tab on one key and a restored backup are all held to what was promised before.
+ * Every store (IndexedDB, disk, memory) calls the same function inside the transaction that writes
+ * the new row. A reloaded tab, a second tab with the same key and a restored backup are therefore
+ * all bound by the stored records.
  */
 
 import { restOfText } from './restRow'
 
 /**
- * A promise to sign. `notarise`: several blocks at one height are allowed. `finalise`: at most one hash, and only if no other hash was
- * notarised. `propose`: at most one block per (height, parent); two would be evidence against ourselves. `rest`: to sign less (rest.ts).
+ * A vote record, persisted before the message is signed. The limits depend on its kind:
+ * - `notarise`: several blocks per height are allowed.
+ * - `finalise`: at most one block per height, and only if no other block was notarised.
+ * - `propose`: at most one block per height and parent, since two would be equivocation.
+ * - `rest`: an abstention, which is a commitment to stop voting (see abstention.ts).
  */
 export interface VoteRow {
   kind: 'propose' | 'notarise' | 'finalise' | 'rest'
   height: number
-  /** Block hash, hex. */
+  /** The block hash in hex. */
   hash: string
-  /** Parent hash, hex. Only a `propose` row is keyed by it; votes carry it too so that rows have one shape. */
+  /**
+   * The parent hash in hex. Only `propose` rows are keyed by it, but all rows carry it so that they
+   * have the same shape.
+   */
   parent: string
 }
 
@@ -25,13 +33,18 @@ export type VoteOutcome =
   | { ok: false; code: 'below-watermark'; existing: null; closedUpTo: number }
   | { ok: false; code: 'already-finalised' | 'notarised-another' | 'proposed-another' | 'key-in-use'; existing: VoteRow | null }
 
-/** Written down, but another database has promised with this key meanwhile: it does not count. */
+/**
+ * The row was written, but another database has used this key in the meantime, so the message must
+ * not be signed.
+ */
 export const KEY_IN_USE: VoteOutcome = { ok: false, code: 'key-in-use', existing: null }
 
 /**
- * @param rows every stored row of `row.height` of this identity, in any order
- * @param watermark heights at or below it are closed: their rows may be gone
- * @returns ok also for a row that is already stored (signing the same bytes again promises nothing new)
+ * Decides whether `row` may be stored and signed.
+ * @param rows All of this identity's stored rows at `row.height`, in any order.
+ * @param watermark Heights at or below it are closed, because their rows may have been pruned.
+ * @returns The outcome. A row that is already stored is admitted, since signing the same bytes
+ *   again is harmless.
  */
 export function admitVote(rows: readonly VoteRow[], watermark: number, row: VoteRow): VoteOutcome {
   if (row.kind === 'rest') return admitRest(rows, row, watermark)
@@ -40,7 +53,8 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
     if (row.kind === 'propose') {
       if (old.kind === 'propose' && old.parent === row.parent && old.hash !== row.hash) return { ok: false, code: 'proposed-another', existing: old }
     } else if (row.kind === 'notarise') {
-      // R5: having signed finalise at this height, never notarise there again (the very same vote may be repeated).
+      // After a finalisation, only an identical earlier notarisation may be repeated at this height
+      // (R5).
       if (old.kind === 'finalise' && !rows.some(r => r.kind === 'notarise' && r.hash === row.hash))
         return { ok: false, code: 'already-finalised', existing: old }
     } else {
@@ -52,8 +66,9 @@ export function admitVote(rows: readonly VoteRow[], watermark: number, row: Vote
 }
 
 /**
- * To sign less is always allowed. But who may have signed something at a height cannot promise that it
- * has not, unless it has rested from there on all the while.
+ * Abstaining is always safe above the watermark. At or below it, the validator may already have
+ * voted, so it can only extend an abstention that has been in force from the same height without
+ * interruption.
  */
 function admitRest(rows: readonly VoteRow[], { hash }: VoteRow, watermark: number): VoteOutcome {
   const { from, until } = restOfText(hash)

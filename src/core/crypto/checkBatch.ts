@@ -1,11 +1,19 @@
-/** Signature checks as one run of bytes, for another thread: a buffer that changes hands costs the same however much is in it, five hundred small arrays do not. */
+/**
+ * Packs signature checks into one buffer for another thread. Transferring a single buffer has a
+ * constant cost, unlike sending five hundred small arrays.
+ */
 import type { SignatureCheck } from './ed25519'
 import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
 
-/** Bytes of each check besides its message: key, signature, length of the message. */
+/**
+ * Bytes per check in addition to its message: the public key, the signature and the message length.
+ */
 const FIXED_BYTES = KEY_BYTES + SIGNATURE_BYTES + 4
 
-/** @param checks well-formed ones. @returns memory that nobody else holds */
+/**
+ * @param checks well-formed checks
+ * @returns a new buffer that is safe to transfer
+ */
 export function packChecks(checks: readonly SignatureCheck[]): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(checks.reduce((sum, { message }) => sum + FIXED_BYTES + message.length, 0))
   const numbers = new DataView(bytes.buffer)
@@ -20,7 +28,7 @@ export function packChecks(checks: readonly SignatureCheck[]): Uint8Array<ArrayB
   return bytes
 }
 
-/** The inverse. The arrays are windows into `bytes`. */
+/** Reverses `packChecks`. The returned arrays are views into `bytes`. */
 export function unpackChecks(bytes: Uint8Array): SignatureCheck[] {
   const numbers = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const checks: SignatureCheck[] = []
@@ -37,12 +45,12 @@ export function unpackChecks(bytes: Uint8Array): SignatureCheck[] {
   return checks
 }
 
-/** @returns one byte each, 1: the signature holds */
+/** Packs one byte per verdict, where 1 means that the signature is valid. */
 export function packVerdicts(verdicts: readonly boolean[]): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(verdicts, verdict => (verdict ? 1 : 0))
 }
 
-/** The inverse. */
+/** Reverses `packVerdicts`. */
 export function unpackVerdicts(bytes: Uint8Array): boolean[] {
   return Array.from(bytes, byte => byte === 1)
 }

@@ -1,20 +1,31 @@
 /**
- * Signatures on a thread of their own: a worker in a tab, a worker thread on the server. Begun when there is work for it for the first time. A thread that fails is not used
- * again; whoever waits for it is told and judges for itself.
+ * Verifies signatures on a separate thread, which is a web worker in a tab and a worker thread on
+ * the server. The thread starts on first use. A thread that fails is never used again; its pending
+ * batches are rejected, and the callers verify them locally.
  */
 import { packChecks, unpackVerdicts } from './checkBatch'
 import type { BatchJudge } from './verifier'
 
-/** Batches under way at once; more wait nowhere but are judged by the one who asks. A block is one batch. */
+/**
+ * Maximum batches in flight, where one block is one batch. Further batches are rejected instead of
+ * queued, and the caller verifies them locally.
+ */
 const MAX_BATCHES = 64
 
-/** The same on both platforms: packed checks one way, a byte for each verdict the other way, in the order of the questions. Its first word, without any verdict, is that it is up. */
+/**
+ * The verification thread, with the same protocol on both platforms. It receives packed checks and
+ * replies in request order with one byte per verdict. Its first message is empty and signals that
+ * it is ready.
+ */
 export interface Thread {
   post(bytes: Uint8Array<ArrayBuffer>): void
   end(): void
 }
 
-/** What a thread has to say. `failed`: it has ended, or has sent what is no answer. */
+/**
+ * Callbacks for the thread's output. `failed` is called if the thread ends or sends an invalid
+ * reply.
+ */
 export interface ThreadEvents {
   answered(verdicts: Uint8Array): void
   failed(): void
@@ -27,15 +38,16 @@ interface Waiting {
 }
 
 export interface ComputeThread extends BatchJudge {
-  /** Verdicts that it has given since the start. */
+  /** The number of signatures that the thread has checked since it started. */
   readonly judged: number
   end(): void
 }
 
 /**
- * @param start begins the thread
- * @param waits whether questions wait until the thread is up, which takes seconds on a busy machine. A light node has one certificate to judge and then rests: it waits. Who
- * keeps a chain has more to come, and stands still for nothing: until the thread is up it judges for itself.
+ * @param start starts the thread
+ * @param waitsForStartup whether batches wait until the thread is ready, which can take seconds on
+ *   a busy machine. A light node waits, because it has only one certificate to verify. A full node
+ *   must not stall, so it verifies locally until the thread is ready.
  */
 export function createComputeThread(start: (events: ThreadEvents) => Thread, waits: boolean): ComputeThread {
   let thread: Thread | null = null
@@ -86,7 +98,8 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
       if (!up && !waits) return Promise.reject(new Error('the thread is not up yet'))
       return new Promise((resolve, reject) => {
         waiting.push({ count: checks.length, resolve, reject })
-        // A batch that was not posted would be taken for the one whose answer comes next.
+        // Replies are matched by order, so a batch that stayed pending after a failed post would
+        // receive the next batch's verdicts.
         try {
           begun.post(packChecks(checks))
         } catch {

@@ -42,8 +42,8 @@ const RFC_8032 = [
 const secrets = fc.uint8Array({ minLength: KEY_BYTES, maxLength: KEY_BYTES })
 const messages = fc.uint8Array({ maxLength: 200 })
 
-describe('RFC 8032 §7.1', () => {
-  it.each(RFC_8032)('$name', vector => {
+describe('RFC 8032 §7.1 test vectors', () => {
+  it.each(RFC_8032)('derives the key, signs and verifies $name', vector => {
     const [secret, message] = [hex(vector.secret), hex(vector.message)]
     expect(toHex(publicKeyOf(secret))).toBe(vector.publicKey)
     expect(toHex(sign(message, secret))).toBe(vector.signature)
@@ -52,7 +52,7 @@ describe('RFC 8032 §7.1', () => {
 })
 
 describe('signing', () => {
-  it('a signature verifies, and with any one bit of key, message or signature flipped it does not', () => {
+  it('accepts a valid signature and rejects it after a bit flip in the key, message or signature', () => {
     fc.assert(
       fc.property(secrets, messages, fc.nat(), (secret, message, seed) => {
         const signer = createSigner(secret)
@@ -70,7 +70,7 @@ describe('signing', () => {
     )
   })
 
-  it('a signer keeps its own copy of the seed', () => {
+  it('keeps signing correctly after the caller clears the secret key', () => {
     const secret = new Uint8Array(KEY_BYTES).fill(5)
     const signer = createSigner(secret)
     const before = signer.sign(utf8('m'))
@@ -79,20 +79,20 @@ describe('signing', () => {
     expect(verifyZip215({ publicKey: signer.publicKey, message: utf8('m'), signature: before })).toBe(true)
   })
 
-  it('a signer with a fast path hands out what the fast path gives', () => {
+  it('uses the fast signing function when one is provided', () => {
     const secret = new Uint8Array(KEY_BYTES).fill(6)
     const signer = createSigner(secret, seed => message => Uint8Array.of(seed.length, message.length))
     expect(signer.publicKey).toEqual(publicKeyOf(secret))
     expect(signer.sign(utf8('abc'))).toEqual(Uint8Array.of(32, 3))
   })
 
-  it.each([0, 31, 33, 64])('refuses a seed of %i bytes', length => {
+  it.each([0, 31, 33, 64])('rejects a secret key of %i bytes', length => {
     expect(() => createSigner(new Uint8Array(length))).toThrow(RangeError)
     expect(() => publicKeyOf(new Uint8Array(length))).toThrow(RangeError)
   })
 })
 
-describe('well-formedness', () => {
+describe('isWellFormed', () => {
   const L = 2n ** 252n + 27742317777372353535851937790883648493n
   const withScalar = (scalar: bigint) => {
     const signature = new Uint8Array(SIGNATURE_BYTES)
@@ -100,7 +100,7 @@ describe('well-formedness', () => {
     return { publicKey: new Uint8Array(KEY_BYTES), message: new Uint8Array(), signature }
   }
 
-  it('is S < L exactly: at the boundary, and at every distance from it', () => {
+  it('accepts a signature exactly when S < L', () => {
     expect(isWellFormed(withScalar(0n))).toBe(true)
     expect(isWellFormed(withScalar(L - 1n))).toBe(true)
     expect(isWellFormed(withScalar(L))).toBe(false)
@@ -118,7 +118,7 @@ describe('well-formedness', () => {
     )
   })
 
-  it('a wrong length is a rejection, never an exception', () => {
+  it('rejects a key or signature of the wrong length without throwing', () => {
     const signer = createSigner(new Uint8Array(KEY_BYTES).fill(1))
     const good = { publicKey: signer.publicKey, message: utf8('m'), signature: signer.sign(utf8('m')) }
     const lengths = fc.nat(130).map(length => new Uint8Array(length))
@@ -146,7 +146,7 @@ describe('isAcceptableKey (PROTOCOL §6)', () => {
   }
   const P = 2n ** 255n - 19n
 
-  it('takes every key that a seed gives', () => {
+  it('accepts every key derived from a secret key', () => {
     fc.assert(
       fc.property(secrets, secret => {
         expect(isAcceptableKey(publicKeyOf(secret))).toBe(true)
@@ -155,13 +155,13 @@ describe('isAcceptableKey (PROTOCOL §6)', () => {
     )
   })
 
-  it('refuses wrong lengths', () => {
+  it('rejects keys of the wrong length', () => {
     const key = publicKeyOf(new Uint8Array(KEY_BYTES))
     expect(isAcceptableKey(key)).toBe(true)
     for (const other of [key.slice(0, 31), Uint8Array.of(...key, 0), new Uint8Array()]) expect(isAcceptableKey(other)).toBe(false)
   })
 
-  it('refuses points of small order: y = 0, 1, −1 and the four of order 8', () => {
+  it('rejects the small-order points with y = 0, 1 or −1 and the four points of order 8', () => {
     for (const y of [0n, 1n, P - 1n]) for (const bit of [0, 1] as const) expect(isAcceptableKey(encode(y, bit))).toBe(false)
     for (const key of [
       'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a',
@@ -174,7 +174,7 @@ describe('isAcceptableKey (PROTOCOL §6)', () => {
     }
   })
 
-  it('refuses second encodings: y + p, though ZIP215 decodes them, and points off the curve', () => {
+  it('rejects points off the curve and the non-canonical encodings y + p that ZIP215 decodes', () => {
     let decodable = 0
     for (let y = 0n; y < 19n; y++) {
       for (const bit of [0, 1] as const) {
@@ -184,7 +184,7 @@ describe('isAcceptableKey (PROTOCOL §6)', () => {
           Point.fromBytes(bytes, true)
           decodable++
         } catch {
-          // Not a point under either rule.
+          // These bytes do not decode under ZIP215 either.
         }
       }
     }

@@ -8,7 +8,10 @@ const mod = n => ((n % P) + P) % P
 const [a, b, out, term] = [reserve(), reserve(), reserve(), reserve()]
 const valueOf = element => toNumber(pack(element))
 
-/** Where carries run furthest: around p, with all limbs full, and at each limb's edge. */
+/**
+ * Values that cause the longest carry chains: near p, with all limbs full, and at each limb
+ * boundary.
+ */
 const EDGES = [
   18n,
   19n,
@@ -20,7 +23,7 @@ const EDGES = [
 ]
 const numbers = fc.oneof(fc.constantFrom(...EDGES), fc.bigInt({ min: 0n, max: P + 18n }))
 
-/** So many times a number, with nothing carried. */
+/** Sets `element` to `times` × `number` by repeated addition, without propagating carries. */
 function heap(element, number, times) {
   unpack(term, numberBytes(number))
   copy(element, ZERO)
@@ -37,13 +40,13 @@ function agrees(first, j, second, k) {
   expect(results).toEqual([x * y, x * x, x + y, x - y].map(mod))
 }
 
-it('computes as big integers do, up to the largest factors that are allowed', () => {
+it('matches BigInt arithmetic for operands up to the largest allowed size', () => {
   for (const x of EDGES) for (const y of EDGES) for (const j of [-4, -1, 1, 4]) agrees(x, j, y, Math.abs(j))
   const times = fc.integer({ min: -4, max: 4 })
   fc.assert(fc.property(numbers, times, numbers, times, agrees), { seed: 1, numRuns: 2000 })
 })
 
-it('inverts, and finds a root of exactly one of u/v and 2u/v', () => {
+it('computes inverses, and finds a square root for exactly one of u/v and 2u/v', () => {
   const units = numbers.filter(number => mod(number) !== 0n)
   fc.assert(
     fc.property(units, units, (u, v) => {

@@ -1,11 +1,18 @@
-/** Elements of the curve's field, by their addresses in the memory of fieldCode.ts. Whoever needs one reserves it once and uses it again and again; a result may take the place of an argument. */
+/**
+ * Arithmetic on elements of the curve's field. An element is identified by its address in the
+ * WebAssembly memory of fieldCode.ts. Callers reserve each element once and reuse it. An output may
+ * be the same element as an input.
+ */
 import { assert } from '../result'
 import { instantiate } from '../wasm/instance'
 import type { Running } from '../wasm/instance'
 import { ELEMENT, fieldCode, LIMBS, widthOf } from './fieldCode'
 import type { FieldFunctions } from './fieldCode'
 
-/** Pages of 64 KiB: the tables of all keys that wasmCurve.ts keeps, and of the base point. A page that is never written takes no memory. */
+/**
+ * Memory size in 64 KiB pages, enough for the tables of the base point and of all keys that
+ * wasmCurve.ts caches. Pages that are never written use no physical memory.
+ */
 const MEMORY_PAGES = 112
 
 function start(): Running<FieldFunctions> | null {
@@ -21,7 +28,10 @@ function unavailable(): never {
 }
 
 const running = start()
-/** False if WebAssembly is missing or refused the module. Nothing here can compute in that case. */
+/**
+ * False if WebAssembly is missing or rejected the module. The functions in this file must not be
+ * used in that case.
+ */
 export const HAS_WASM_FIELD = running !== null
 export const { multiply, square, add, subtract }: FieldFunctions = running ?? {
   multiply: unavailable,
@@ -32,14 +42,17 @@ export const { multiply, square, add, subtract }: FieldFunctions = running ?? {
 const words = new Int32Array(running?.memory.buffer ?? new ArrayBuffer(0))
 let reserved = 0
 
-/** @returns the address of so many bytes, all zero; they are never given back */
+/**
+ * Allocates zeroed memory that is never freed.
+ * @returns its address
+ */
 export function reserve(bytes = ELEMENT): number {
   reserved += bytes
   assert(!HAS_WASM_FIELD || reserved <= words.byteLength, 'room for the curve')
   return reserved - bytes
 }
 
-/** A new element of this value, below 2²⁶. */
+/** Allocates an element with the given value, which must be below 2²⁶. */
 export function small(value: number): number {
   const element = reserve()
   words[element >> 2] = value
@@ -54,13 +67,16 @@ export const copy = (out: number, a: number): void => add(out, a, ZERO)
 const staged = new Uint8Array(32)
 const stagedWords = new DataView(staged.buffer)
 
-/** The lower 255 bits of 32 bytes, little-endian. */
+/** Sets `out` to the low 255 bits of 32 little-endian bytes. */
 export function unpack(out: number, bytes: Uint8Array): void {
   staged.set(bytes)
   for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) words[(out >> 2) + i] = (stagedWords.getInt32(bit >> 3, true) >> (bit & 7)) & ((1 << widthOf(i)) - 1)
 }
 
-/** Adds to the lowest limb and brings each within its width. @returns how many times 2²⁵⁵ was left over */
+/**
+ * Adds `added` to the lowest limb and propagates carries until every limb is within its width.
+ * @returns the final carry, in units of 2²⁵⁵
+ */
 function carryThrough(out: number, a: number, added: number): number {
   let carry = added
   for (let i = 0; i < LIMBS; i++) {
@@ -71,10 +87,10 @@ function carryThrough(out: number, a: number, added: number): number {
   return carry
 }
 
-/** The one number below p that an element stands for, little-endian. */
+/** Reduces an element modulo p and returns its canonical little-endian encoding. */
 export function pack(a: number): Uint8Array {
   carryThrough(run, run, 19 * carryThrough(run, run, 19 * carryThrough(run, a, 0)))
-  // It lies in [0, 2²⁵⁵) now, and is p or more if 19 more run over.
+  // The value is now in [0, 2²⁵⁵). It is at least p exactly if adding 19 overflows.
   carryThrough(run, run, 19 * carryThrough(shifted, run, 19))
   staged.fill(0)
   for (let i = 0, bit = 0; i < LIMBS; bit += widthOf(i++)) stagedWords.setInt32(bit >> 3, staged[bit >> 3]! | (words[(run >> 2) + i]! << (bit & 7)), true)
@@ -84,7 +100,10 @@ export function pack(a: number): Uint8Array {
 export const isZero = (a: number): boolean => pack(a).every(byte => byte === 0)
 export const signOf = (a: number): number => pack(a)[0]! & 1
 
-/** a to the power whose binary digits are 250 ones and then `tail`. Each step doubles the run of ones, and adds one where 250 has a bit. */
+/**
+ * Raises `a` to the power whose binary digits are 250 ones followed by `tail`. Each step doubles
+ * the run of ones, and appends another one if the next bit of 250 is set.
+ */
 function power(out: number, a: number, tail: readonly number[]): void {
   const append = (bit: number): void => {
     square(out, out)
@@ -101,14 +120,18 @@ function power(out: number, a: number, tail: readonly number[]): void {
   tail.forEach(append)
 }
 
-/** a^(p − 2); zero stays zero. */
+/** Computes the inverse as a^(p − 2), which maps zero to zero. */
 export const invert = (out: number, a: number): void => power(out, a, [0, 1, 0, 1, 1])
 
 const [ROOT_OF_MINUS_ONE, squared, rest] = [small(2), reserve(), reserve()]
-// 2^((p − 1)/4), as 2 is no square.
+// Because 2 is not a square, 2^((p − 1)/4) is a square root of −1.
 if (HAS_WASM_FIELD) power(ROOT_OF_MINUS_ONE, ROOT_OF_MINUS_ONE, [0, 1, 1])
 
-/** A square root of u/v, from u·(uv)^((p − 5)/8). `out` is neither argument. @returns false: there is none */
+/**
+ * Computes a square root of u/v from the candidate u·(uv)^((p − 5)/8). `out` must differ from `u`
+ * and `v`.
+ * @returns false if u/v has no square root
+ */
 export function rootOfRatio(out: number, u: number, v: number): boolean {
   multiply(out, u, v)
   power(out, out, [0, 1])

@@ -1,35 +1,41 @@
 /**
- * Arithmetic modulo p = 2²⁵⁵ − 19 in WebAssembly. An element is ten signed words, limb i counting 2^⌈25.5·i⌉.
+ * Generates WebAssembly code for arithmetic modulo p = 2²⁵⁵ − 19. An element is ten signed 32-bit
+ * limbs, where limb i has the weight 2^⌈25.5·i⌉.
  *
- * A product has limbs within their widths, but for a carry of a few bits. Sums and differences carry nothing. Factors that are made of j and k products fit into 64 bits while j·k ≤ 16:
- * the fullest column is below 124.5 · 2⁵² · j·k.
+ * Multiplication leaves each limb within its width, apart from a carry of a few bits. Addition and
+ * subtraction do not propagate carries. If two operands are sums of j and k products, multiplying
+ * them fits in 64 bits as long as j·k ≤ 16, because the largest column is below 124.5 · 2⁵² · j·k.
  */
 import { ADD, assemble, constant, get, I64, set } from '../wasm/assembler'
 import type { Code, FunctionCode } from '../wasm/assembler'
 
-/** Words of an element, and its bytes. */
+/** The number of limbs in an element, and its size in bytes. */
 export const LIMBS = 10
 export const ELEMENT = 4 * LIMBS
-/** Bytes of a point: four elements. */
+/** Size of a point in memory, which is four elements. */
 export const POINT = 4 * ELEMENT
 
 export const widthOf = (limb: number): number => 26 - (limb & 1)
 
 const each = (count: number, code: (i: number) => Code): Code => Array.from({ length: count }, (_, i) => code(i)).flat()
-/** Instructions on 64 bits. */
+/** WebAssembly opcodes for 64-bit integers. */
 const [SUM, PRODUCT, BOTH, SHIFT_DOWN] = [0x7c, 0x7e, 0x83, 0x87]
 const times = (factor: number): Code => (factor === 1 ? [] : [...constant(factor, I64), PRODUCT])
 
-/** Two chains of carries side by side, so that a processor need not wait for either. */
+/** Interleaves two carry chains, so that the processor can run them in parallel. */
 const CARRIES = [0, 4, 1, 5, 2, 6, 3, 7, 4, 8, 9, 0]
 
-/** (out, a, b), or (out, a) for a square, which has each mixed term twice. Everything is read before anything is written. */
+/**
+ * Generates `multiply(out, a, b)` or `square(out, a)`. Squaring computes each cross term once and
+ * doubles it. All inputs are read before `out` is written, so they may overlap.
+ */
 function product(isSquare: boolean): FunctionCode {
   const [f, g, h] = [3, isSquare ? 3 : 3 + LIMBS, 3 + 2 * LIMBS]
   const load = (from: number, to: number): Code => each(LIMBS, i => [...get(from), 0x34, 2, 4 * i, ...set(to + i)])
   const term = (i: number, j: number): Code => {
     if (isSquare && i > j) return []
-    // Two odd limbs are rounded up by half a bit each, and 2²⁵⁵ is 19.
+    // The weights of two odd limbs are each rounded up by half a bit, which doubles their product.
+    // Terms that wrap around are multiplied by 19, because 2²⁵⁵ ≡ 19.
     const twice = (1 + (i & j & 1)) * (isSquare && i < j ? 2 : 1)
     return [...get(f + i), ...times(twice), ...get(g + j), ...times(i + j < LIMBS ? 1 : 19), PRODUCT, SUM]
   }
@@ -51,14 +57,14 @@ function product(isSquare: boolean): FunctionCode {
   }
 }
 
-/** (out, a, b). */
+/** Generates a function `(out, a, b)` that applies `operation` to each pair of limbs. */
 const limbByLimb = (operation: Code): FunctionCode => ({
   parameters: 3,
   locals: [],
   body: each(LIMBS, i => [...get(0), ...get(1), 0x28, 2, 4 * i, ...get(2), 0x28, 2, 4 * i, ...operation, 0x36, 2, 4 * i])
 })
 
-/** All arguments are addresses. */
+/** The module's exports. All arguments are addresses of elements. */
 export type FieldFunctions = Record<'multiply' | 'add' | 'subtract', (out: number, a: number, b: number) => void> & {
   square: (out: number, a: number) => void
 }

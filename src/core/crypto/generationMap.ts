@@ -1,17 +1,18 @@
 /**
- * A bounded map that forgets what was not asked for lately, at the price of a plain Map: two generations, young and old. A hit in the old one moves
- * the entry to the young one; a full young generation becomes the old one, and the old one is dropped as a whole. There is no bookkeeping per
- * hit as in an LRU list, which matters at 10⁵ lookups a second.
+ * A bounded cache that evicts entries that were not used recently, at about the cost of a plain
+ * Map. It has a young and an old generation. A hit in the old generation moves the entry to the
+ * young one. When the young generation is full, it replaces the old one, which is dropped. Unlike
+ * an LRU list, this needs no bookkeeping per hit, which matters at 10⁵ lookups per second.
  *
- * It holds at most `limit` entries, and certainly the `limit / 2` used last. Which entries survive depends only on the sequence of calls, so a
- * simulation replays exactly.
+ * The map holds at most `limit` entries and always retains the `limit / 2` most recently used.
+ * Eviction depends only on the sequence of calls, so simulations replay exactly.
  */
 export class GenerationMap<K, V extends NonNullable<unknown>> {
   private young = new Map<K, V>()
   private old = new Map<K, V>()
   private readonly generationLimit: number
 
-  /** @param limit most entries held at any time, at least 2 */
+  /** @param limit the maximum number of entries, at least 2 */
   constructor(limit: number) {
     if (!Number.isInteger(limit) || limit < 2) throw new RangeError(`a generation map holds at least 2 entries, not ${limit}`)
     this.generationLimit = Math.floor(limit / 2)

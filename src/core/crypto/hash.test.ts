@@ -11,18 +11,18 @@ describe('sha256', () => {
     ['', 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'],
     ['abc', 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'],
     ['abcdbcdecdefdefgefghfghighijhijkijkljklmklmnlmnomnopnopq', '248d6a61d20638b8e5c026930c3e6039a33ce45964ff2167f6ecedd419db06c1']
-  ])('FIPS 180-4 example %j', (text, digest) => {
+  ])('matches the FIPS 180-4 example %j', (text, digest) => {
     expect(toHex(sha256(utf8(text)))).toBe(digest)
   })
 
-  it('agrees with another implementation at every length around the block and buffer sizes', () => {
+  it('matches Node’s SHA-256 at every length around the block and buffer sizes', () => {
     const data = Uint8Array.from({ length: 1_200 }, (_, i) => (i * 131) & 0xff)
     for (let length = 0; length <= data.length; length++) expect(sha256(data.subarray(0, length))).toEqual(nodeSha256(data.subarray(0, length)))
     const bulk = new Uint8Array(300_001).fill(7)
     expect(sha256(bulk)).toEqual(nodeSha256(bulk))
   })
 
-  it('owns its memory: nothing is shared with another digest or with a pool, so it can be cloned and transferred', () => {
+  it('returns a digest in its own buffer, so that it is safe to clone and transfer', () => {
     const digest = sha256(utf8('abc'))
     expect(digest.constructor).toBe(Uint8Array)
     expect(digest.buffer.byteLength).toBe(HASH_BYTES)
@@ -30,17 +30,17 @@ describe('sha256', () => {
 })
 
 describe('taggedHash', () => {
-  it('is the documented preimage', () => {
+  it('hashes the tag length, the tag and the parts in that order', () => {
     const [a, b] = [Uint8Array.of(1, 2), Uint8Array.of(3)]
     expect(taggedHash('tag/é', a, b)).toEqual(nodeSha256(concat(Uint8Array.of(6), utf8('tag/é'), a, b)))
   })
 
-  it('golden vector: a change of framing would be a fork', () => {
+  it('matches a golden vector, because a change of framing would fork the chain', () => {
     // Preimage 0e 71756f72756d626c652f74657374 00ff, hashed with coreutils' sha256sum.
     expect(toHex(taggedHash('quorumble/test', Uint8Array.of(0, 0xff)))).toBe('3a9961b54faccaed4907088b855cd53b87252b4d64fa301a905ad00236a83bf2')
   })
 
-  it('keeps tags apart even where one is a prefix of the other and the parts make up for it', () => {
+  it('gives different hashes when bytes move between the tag and the parts', () => {
     const tag = fc.constantFrom('a', 'ab', 'abc', 'b', '')
     fc.assert(
       fc.property(tag, tag, fc.string({ maxLength: 3 }), fc.string({ maxLength: 3 }), (tagA, tagB, partA, partB) => {
@@ -50,10 +50,10 @@ describe('taggedHash', () => {
     )
   })
 
-  it('refuses a tag that its length byte cannot frame, and tags made of data', async () => {
+  it('rejects a tag over 255 bytes and too many distinct tags', async () => {
     expect(taggedHash('x'.repeat(255))).toHaveLength(HASH_BYTES)
     expect(() => taggedHash('x'.repeat(256))).toThrow(RangeError)
-    // A copy of its own, which nobody uses afterwards: it has room for no further tag.
+    // Load a separate copy of the module, because this test fills its tag table.
     vi.resetModules()
     const full = await import('./hash')
     vi.resetModules()

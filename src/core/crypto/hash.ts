@@ -1,6 +1,6 @@
 /**
- * SHA-256 and domain separation. Block hashes, seeds, ranks and ids all go through `taggedHash`, so that bytes made for one purpose can never
- * be presented as another's.
+ * SHA-256 with domain separation. Block hashes, beacon values, ranks and ids all use `taggedHash`,
+ * so a hash computed for one purpose can never be presented as a hash for another.
  */
 import { digest } from '@chainsafe/as-sha256'
 import { concat, utf8 } from '../bytes'
@@ -8,30 +8,37 @@ import { concat, utf8 } from '../bytes'
 /** Length of a SHA-256 digest, in bytes. */
 export const HASH_BYTES = 32
 
-/** A tag's length is framed by one byte. */
+/** Maximum tag length, because the length is encoded in one byte. */
 const MAX_TAG_BYTES = 255
 
-/** Tags are constants of the source, some dozens; more than this means that someone builds tags from data. */
+/**
+ * Maximum number of distinct tags. The source has a few dozen constant tags, so exceeding this
+ * means that a caller builds tags from data.
+ */
 const MAX_TAGS = 256
 
 /**
- * SHA-256 (FIPS 180-4), synchronous, any length. WebAssembly, compiled when the module loads: about four times as fast as JavaScript for the short
- * inputs of a chain.
+ * Computes SHA-256 (FIPS 180-4) synchronously for input of any length. It uses WebAssembly that is
+ * compiled when the module loads, which is about four times as fast as JavaScript for short inputs.
  *
- * The digest is copied into a buffer of its own: in Node the library answers with a view into Node's shared 8 KiB pool, and whoever clones or
- * transfers such a view (structured clone, IndexedDB) hands over the neighbours' bytes too.
+ * The digest is copied into its own buffer. In Node, the library returns a view into the shared 8
+ * KiB buffer pool, and cloning or transferring such a view (structured clone, IndexedDB) would also
+ * expose the neighbouring bytes.
  */
 export function sha256(bytes: Uint8Array): Uint8Array {
   return digest(bytes).slice()
 }
 
-/** Longer inputs get a buffer of their own; seeds, tickets, headers and most transactions are laid side by side here. */
+/**
+ * Size of the scratch buffer in which inputs are concatenated. Beacon values, tickets, headers and
+ * most transactions fit; longer inputs get their own buffer.
+ */
 const BENCH_BYTES = 1024
 const bench = new Uint8Array(BENCH_BYTES)
 
 const tagPrefixes = new Map<string, Uint8Array>()
 
-/** One byte with the tag's length, then the tag in UTF-8. */
+/** Returns the tag's length as one byte, followed by the tag in UTF-8. */
 function tagPrefix(tag: string): Uint8Array {
   const known = tagPrefixes.get(tag)
   if (known) return known
@@ -44,11 +51,14 @@ function tagPrefix(tag: string): Uint8Array {
 }
 
 /**
- * `sha256(length of tag in one byte ‖ tag ‖ parts…)`. The prefix code of the tag keeps purposes apart.
+ * Computes `sha256(tag length in one byte ‖ tag ‖ parts…)`. The length-prefixed tag separates the
+ * domains.
  *
- * The parts are NOT framed: each tag must fix how many parts it has and the length of every one of them except the last. Then equal input
- * bytes mean equal parts. Give two variable parts to it only as one canonical (SSZ) encoding.
- * @throws RangeError for a tag over 255 bytes or too many different tags: both are bugs of the caller
+ * The parts are NOT length-prefixed. Each tag must fix the number of its parts and the length of
+ * all but the last, so that equal input bytes imply equal parts. Combine two variable-length parts
+ * into one canonical (SSZ) encoding first.
+ * @throws RangeError if the tag exceeds 255 bytes or too many distinct tags are in use; both are
+ *   bugs in the caller
  */
 export function taggedHash(tag: string, ...parts: Uint8Array[]): Uint8Array {
   const prefix = tagPrefix(tag)

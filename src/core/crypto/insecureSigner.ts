@@ -18,12 +18,12 @@ import { challengeOf, hashToCurve } from './vrfSuite'
 const point = newPoint()
 const baseTable = new Multiples(16, 8)
 if (HAS_WASM_FIELD) baseTable.fill(decodeBasePoint(point))
-/** A proof multiplies H twice, which repays a few rows. */
+/** A VRF proof multiplies H twice, which makes a table with a few rows worthwhile. */
 const hTable = new Multiples(4)
 
 const multiply = (table: Multiples, scalar: bigint): Uint8Array => encodePoint(table.times(point, numberBytes(scalar)))
 
-/** RFC 8032 §5.1.5. */
+/** Derives the scalar, nonce prefix and public key from a secret key (RFC 8032 §5.1.5). */
 function expand(seed: Uint8Array): { scalar: bigint; prefix: Uint8Array; publicKey: Uint8Array } {
   if (seed.length !== POINT_BYTES) throw new RangeError(`A seed must have ${POINT_BYTES} bytes (got ${seed.length}).`)
   const hash = sha512(seed)
@@ -56,12 +56,13 @@ function wasmSigner(seed: Uint8Array): Signer {
   }
 }
 
-/** Like `createSigner`, for a seed that need not stay secret. */
+/** Like `createSigner`, but only for keys that need not stay secret. */
 export function createInsecureSigner(seed: Uint8Array, fastSign?: FastSign, vrf: VrfScheme = ECVRF): Signer {
   if (!HAS_WASM_FIELD) return createSigner(seed, fastSign, vrf)
   const signer = wasmSigner(seed)
   if (fastSign) signer.sign = fastSign(seed.slice())
-  // `wasmSigner` already proves ECVRF; only another scheme, such as the model, brings its own prover.
+  // `wasmSigner` already proves ECVRF; only another scheme, such as the model, brings its own
+  // prover.
   if (vrf.prover !== ECVRF.prover) signer.prove = vrf.prover(seed.slice())
   return signer
 }

@@ -15,7 +15,7 @@ function byLibrary(bytes) {
   }
 }
 
-it('takes the encodings that the library takes, as the same points', () => {
+it('accepts the same encodings as the library and decodes them to the same points', () => {
   const aroundP = Array.from({ length: 80 }, (_, i) => toLittleEndian(2n ** BigInt(255 + (i & 1)) - 1n - BigInt(i >> 1)))
   const any = fc.sample(fc.uint8Array({ minLength: 32, maxLength: 32 }), { seed: 1, numRuns: 500 })
   for (const bytes of [...SMALL_ORDER.flatMap(encodings), ...aroundP, ...any, new Uint8Array(31), new Uint8Array(33)])
@@ -28,7 +28,7 @@ it.each([
   [16, 4],
   [32, 4],
   [16, 8]
-])('a table of %i rows and digits of %i bits multiplies as the textbook does, also points with a part of small order', (rows, width) => {
+])('matches reference multiplication with %i rows and %i-bit digits, including for mixed-order points', (rows, width) => {
   const table = new Multiples(rows, width)
   const carries = ['7', '8', 'f'].flatMap(digit => [32, 63].map(length => BigInt(`0x${digit.repeat(length)}`)))
   const scalars = [0n, 1n, L - 1n, ...carries, ...fc.sample(fc.bigInt({ min: 0n, max: L - 1n }), { seed: rows, numRuns: 15 })]

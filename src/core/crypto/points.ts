@@ -1,6 +1,8 @@
 /**
- * Points of edwards25519 and their multiples, by their addresses (field.ts). A point is X, Y, Z, T, with the formulas of RFC 8032 §5.1.4, which hold for all points, also those of
- * small order. An *addend* is a point made ready to be added: Y + X, Y − X, 2Z, 2dT.
+ * Point arithmetic and scalar multiplication on edwards25519. A point is identified by its memory
+ * address (see field.ts) and has the extended coordinates X, Y, Z, T. The formulas of RFC 8032
+ * §5.1.4 are valid for all points, including those of small order. An *addend* is a point
+ * precomputed for addition as Y + X, Y − X, 2Z, 2dT.
  */
 import { equalBytes } from '../bytes'
 import { add, copy, HAS_WASM_FIELD, invert, isZero, multiply, ONE, pack, reserve, rootOfRatio, signOf, small, square, subtract, unpack, ZERO } from './field'
@@ -8,10 +10,10 @@ import { ELEMENT, POINT } from './fieldCode'
 
 /** Length of an encoded point and of an encoded scalar, in bytes. */
 export const POINT_BYTES = 32
-/** Bits of a scalar. */
+/** The number of bits in an encoded scalar. */
 const BITS = 8 * POINT_BYTES
 
-/** Where the coordinates lie behind X. */
+/** Byte offsets of the coordinates that follow X. */
 const [Y, Z, T] = [ELEMENT, 2 * ELEMENT, 3 * ELEMENT]
 
 export const newPoint = (): number => reserve(POINT)
@@ -19,7 +21,7 @@ export const newPoint = (): number => reserve(POINT)
 const [a, b, c, d, e] = [reserve(), reserve(), reserve(), reserve(), reserve()]
 const [addend, opposite, walker] = [newPoint(), newPoint(), newPoint()]
 
-/** d = −121665/121666. */
+/** The curve constant d = −121665/121666. */
 const D = small(121_666)
 if (HAS_WASM_FIELD) {
   invert(D, D)
@@ -33,7 +35,7 @@ function setNeutral(p: number): void {
   copy(p + T, ZERO)
 }
 
-/** p becomes 2^times · p. */
+/** Multiplies `p` by 2^times in place. */
 function double(p: number, times: number): void {
   for (let i = 0; i < times; i++) {
     square(a, p)
@@ -50,11 +52,14 @@ function double(p: number, times: number): void {
     multiply(p + Y, a, d)
     multiply(p + Z, c, a)
   }
-  // No doubling reads T.
+  // Doubling does not read T, so it is computed only once at the end.
   multiply(p + T, e, d)
 }
 
-/** p becomes 8p. @returns false: it was of small order. Of all multiples of 8 only the neutral point has x = 0 */
+/**
+ * Multiplies `p` by 8 in place. Among multiples of 8, only the neutral point has x = 0.
+ * @returns false if `p` had small order
+ */
 export function clearCofactor(p: number): boolean {
   double(p, 3)
   return !isZero(p)
@@ -93,7 +98,7 @@ function addAddend(p: number, q: number): void {
   multiply(p + T, e, b)
 }
 
-/** p becomes p − q. */
+/** Subtracts `q` from `p` in place. */
 export function subtractPoint(p: number, q: number): void {
   makeAddend(addend, q)
   addAddend(p, negateAddend(opposite, addend))
@@ -105,7 +110,11 @@ function encoding(x: number, y: number): Uint8Array {
   return bytes
 }
 
-/** RFC 8032 §5.1.3. @returns false for a wrong length, for y ≥ p, for x = 0 with a sign, and when no point of the curve has this y */
+/**
+ * Decodes a point into `p` (RFC 8032 §5.1.3).
+ * @returns false if the length is wrong, y ≥ p, x = 0 with the sign bit set, or no curve point has
+ *   this y
+ */
 export function decodePoint(p: number, bytes: Uint8Array): boolean {
   if (bytes.length !== POINT_BYTES) return false
   unpack(p + Y, bytes)
@@ -126,7 +135,7 @@ export function decodeBasePoint(p: number): number {
   return p
 }
 
-/** RFC 8032 §5.1.2. */
+/** Encodes a point as in RFC 8032 §5.1.2. */
 export function encodePoint(p: number): Uint8Array {
   invert(c, p + Z)
   multiply(a, p, c)
@@ -136,7 +145,10 @@ export function encodePoint(p: number): Uint8Array {
 
 const digits = new Int8Array(BITS / 4)
 
-/** The signed digits of a little-endian number below 2²⁵⁴, lowest first: −8…7 for four bits each. */
+/**
+ * Fills `digits` with the signed digits of a little-endian scalar below 2²⁵⁴, lowest first. With a
+ * width of four bits, each digit is from −8 to 7.
+ */
 function readDigits(scalar: Uint8Array, width: number): void {
   for (let i = 0, bit = 0, carry = 0; bit < BITS; i++, bit += width) {
     const digit = (((scalar[bit >> 3] ?? 0) >> (bit & 7)) & ((1 << width) - 1)) + carry
@@ -145,13 +157,19 @@ function readDigits(scalar: Uint8Array, width: number): void {
   }
 }
 
-/** A table of multiples of one point. Each row serves a stretch of a scalar's digits, so more rows cost more to fill and save doublings at each use. */
+/**
+ * A precomputed table of multiples of one point. Each row covers a contiguous range of the scalar's
+ * digits, so more rows take longer to fill but save doublings in every multiplication.
+ */
 export class Multiples {
   readonly #table: number
   readonly #stretch: number
   readonly #rowPoints: number
 
-  /** @param rows a power of two up to 32 @param width bits of a digit; eight take half the time */
+  /**
+   * @param rows a power of two up to 32
+   * @param width bits per digit; a width of 8 halves the multiplication time
+   */
   constructor(
     readonly rows: number,
     readonly width: 4 | 8 = 4
@@ -161,12 +179,13 @@ export class Multiples {
     this.#stretch = BITS / width / rows
   }
 
-  /** From now on of this point, which stays as it is. */
+  /** Fills the table with multiples of `p`, without modifying `p`. */
   fill(p: number): this {
     makeAddend(addend, p)
     for (let row = 0; row < this.rows; row++) {
       if (row > 0) {
-        // The row before has ended at half of the next digit's unit.
+        // The previous row ended at 2^(width − 1) times its base. Double that up to this row's
+        // base.
         double(walker, this.width * (this.#stretch - 1) + 1)
         makeAddend(addend, walker)
       }
@@ -180,7 +199,8 @@ export class Multiples {
   }
 
   /**
-   * Runs in variable time, so the scalar must be public.
+   * Sets `out` to the table's point times `scalar`. It runs in variable time, so the scalar must be
+   * public.
    * @param scalar little-endian, below 2²⁵⁴
    * @returns `out`
    */

@@ -1,6 +1,8 @@
 /**
- * Bytes under a passphrase: scrypt (RFC 7914) makes the key, AES-256-GCM (NIST SP 800-38D) hides and authenticates. Both in JavaScript, because insecure origins have
- * no WebCrypto and one way is enough; it happens once per file, and once per start where a key lies under a passphrase.
+ * Encrypts bytes with a passphrase, using scrypt (RFC 7914) to derive the key and AES-256-GCM (NIST
+ * SP 800-38D) for authenticated encryption. Both run in JavaScript, because insecure origins have
+ * no WebCrypto. That is fast enough, since it happens once per file, and once per start if the
+ * node's key is protected by a passphrase.
  */
 import { gcm } from '@noble/ciphers/aes.js'
 import { scrypt } from '@noble/hashes/scrypt.js'
@@ -8,20 +10,26 @@ import { concat, utf8 } from '../bytes'
 import { fail, ok } from '../result'
 import type { Failure, Result } from '../result'
 
-/** Salt of scrypt, and nonce of AES-GCM. */
+/** Lengths of the scrypt salt and the AES-GCM nonce. */
 const SEAL_SALT_BYTES = 16
 const SEAL_NONCE_BYTES = 12
-/** Fresh random bytes that each sealing takes: salt and nonce. */
+/** The number of fresh random bytes that `seal` needs for the salt and the nonce. */
 export const SEAL_RANDOM_BYTES = SEAL_SALT_BYTES + SEAL_NONCE_BYTES
-/** What GCM appends. */
+/** Length of the authentication tag that GCM appends. */
 const TAG_BYTES = 16
-/** RFC 7914 calls 2^14 interactive; twice that takes a few tenths of a second and 32 MiB on a phone. */
+/**
+ * RFC 7914 recommends N = 2^14 for interactive use. Twice that takes a few tenths of a second and
+ * 32 MiB on a phone.
+ */
 const SCRYPT = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 }
 
-/** Shortest passphrase, in UTF-16 code units, as an input field counts them: shorter ones are guessed, for scrypt makes each guess slow, not many. */
+/**
+ * Minimum passphrase length, in UTF-16 code units as an input field counts them. Scrypt slows down
+ * each guess, but cannot protect a passphrase that needs only a few guesses.
+ */
 const MIN_PASSPHRASE = 8
 
-/** @returns null for one that may be used, else `weak-passphrase` */
+/** @returns null if the passphrase is acceptable, otherwise the failure `weak-passphrase` */
 export function checkPassphrase(passphrase: string): Failure | null {
   return passphrase.length >= MIN_PASSPHRASE
     ? null
@@ -29,15 +37,18 @@ export function checkPassphrase(passphrase: string): Failure | null {
 }
 
 /**
- * @param random SEAL_RANDOM_BYTES fresh random bytes
- * @returns random, ciphertext, tag
+ * @param random `SEAL_RANDOM_BYTES` fresh random bytes
+ * @returns the random bytes, the ciphertext and the authentication tag, concatenated
  */
 export function seal(plain: Uint8Array, passphrase: string, random: Uint8Array): Uint8Array {
   const [salt, nonce] = [random.slice(0, SEAL_SALT_BYTES), random.slice(SEAL_SALT_BYTES)]
   return concat(random, gcm(keyOf(passphrase, salt), nonce).encrypt(plain))
 }
 
-/** @returns `wrong-passphrase` also when the bytes were changed: the two cannot be told apart */
+/**
+ * Decrypts the output of `seal`. Modified bytes also fail with `wrong-passphrase`, because the two
+ * cases are indistinguishable.
+ */
 export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Array> {
   const head = SEAL_RANDOM_BYTES
   if (sealed.length < head + TAG_BYTES) return fail('malformed', 'the sealed part is cut short')
@@ -48,7 +59,7 @@ export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Arra
   }
 }
 
-/** NFKC: the same passphrase typed on another keyboard is the same bytes (RFC 8265). */
+/** NFKC normalisation makes a passphrase give the same bytes on every keyboard (RFC 8265). */
 function keyOf(passphrase: string, salt: Uint8Array): Uint8Array {
   return scrypt(utf8(passphrase.normalize('NFKC')), salt, SCRYPT)
 }

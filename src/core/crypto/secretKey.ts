@@ -3,7 +3,8 @@
  * arithmetic is that of `@noble/ed25519`, with its constant-time `multiply`. An import rule keeps
  * this file from reaching our own curve code.
  *
- * Each function takes the 32-byte seed of RFC 8032 §5.1.5 and throws a RangeError for another length.
+ * Each function takes the 32-byte seed of RFC 8032 §5.1.5 and throws a RangeError for another
+ * length.
  */
 import { etc, getPublicKey, hashes, Point, sign as nobleSign, utils } from '@noble/ed25519'
 import { sha512 } from '@noble/hashes/sha2.js'
@@ -20,7 +21,7 @@ const toLittleEndian = (scalar: bigint): Uint8Array => etc.hexToBytes(scalar.toS
 
 export const publicKeyOf = (secret: Uint8Array): Uint8Array => getPublicKey(secret)
 
-/** RFC 8032 §5.1.6. Begin the message with a domain tag and the network id. */
+/** Signs as in RFC 8032 §5.1.6. The message should start with a domain tag and the network id. */
 export const sign = (message: Uint8Array, secret: Uint8Array): Uint8Array => nobleSign(message, secret)
 
 /**

@@ -6,7 +6,7 @@ import { VerificationCache } from './verificationCache'
 import { createAsyncVerifier, createPrefetch, createSyncVerifier } from './verifier'
 import type { SyncFastVerifier } from './verifier'
 
-/** A few keys and messages, so that the same check comes up again and again, with right and wrong signatures. */
+/** A small pool of keys and messages, so that the same valid and invalid checks recur. */
 const signers = [1, 2, 3].map(byte => createSigner(new Uint8Array(32).fill(byte)))
 const texts = ['a', 'b', 'x'.repeat(2_000)].map(utf8)
 const pick = fc.record({ key: fc.nat(2), text: fc.nat(2), by: fc.nat(2), over: fc.nat(2) })
@@ -21,7 +21,7 @@ function checkOf({ key, text, by, over }: { key: number; text: number; by: numbe
 }
 
 describe('VerificationCache', () => {
-  it('never changes a verdict, with and without a fast verifier, one at a time and all at once', async () => {
+  it('gives correct verdicts for single and batched checks, with and without a fast verifier', async () => {
     await fc.assert(
       fc.asyncProperty(picks, fc.boolean(), async (list, withFast) => {
         const cases = list.map(checkOf)
@@ -48,7 +48,7 @@ describe('VerificationCache', () => {
     )
   })
 
-  it('asks the fast verifier once per check: accepts and rejects are both remembered and counted', () => {
+  it('caches valid and invalid verdicts, calls the fast verifier once per check, and counts hits and misses', () => {
     let asked = 0
     const fast: SyncFastVerifier = {
       verify: () => {
@@ -68,7 +68,7 @@ describe('VerificationCache', () => {
     expect(cache.stats()).toEqual({ hits: 4, misses: 2, entries: 2 })
   })
 
-  it('gives different names to different checks, also where key, signature and message only move their borders', () => {
+  it('gives two checks the same cache key only if their key, signature and message are equal', () => {
     const cache = new VerificationCache()
     const fixed = (length: number) => fc.uint8Array({ minLength: length, maxLength: length, max: 1 })
     const check = fc.record({ publicKey: fixed(32), signature: fixed(64), message: fc.uint8Array({ maxLength: 3, max: 1 }) })
@@ -81,7 +81,7 @@ describe('VerificationCache', () => {
     )
   })
 
-  it('keeps no trace of the previous, longer check in its scratch space', () => {
+  it('computes a cache key that is unaffected by an earlier, longer check in the scratch buffer', () => {
     const [used, fresh] = [new VerificationCache(), new VerificationCache()]
     const check = (length: number) => ({
       publicKey: new Uint8Array(32).fill(1),
@@ -92,7 +92,7 @@ describe('VerificationCache', () => {
     expect(used.keyOf(check(0))).toBe(fresh.keyOf(check(0)))
   })
 
-  it('S10: stays bounded, and a flood of rejected signatures does not push out accepted ones', () => {
+  it('stays bounded and does not let a flood of invalid signatures evict valid ones (S10)', () => {
     const cache = new VerificationCache()
     cache.set('accepted', true)
     for (let i = 0; i < 200_000; i++) cache.set(`bad ${i}`, false)
@@ -104,7 +104,7 @@ describe('VerificationCache', () => {
     expect(cache.get('good 199999')).toBe(true)
   })
 
-  it('what is judged ahead is not judged again, whatever the verdict, and no check twice', async () => {
+  it('verifies each prefetched check once and then serves its verdict from the cache', async () => {
     let asked = 0
     const cache = new VerificationCache()
     const prefetch = createPrefetch({

@@ -1,31 +1,41 @@
 /**
- * Remembers verdicts on signatures, accepts and rejects. One instance serves all nodes of a tab or process: fifty simulated nodes look at the
- * same hundred votes per height, and each is verified once instead of fifty times.
+ * Caches signature verdicts, both valid and invalid. One instance serves all nodes in a tab or
+ * process. Fifty simulated nodes receive the same hundred votes per height, and each vote is
+ * verified once instead of fifty times.
  */
 import type { SignatureCheck } from './ed25519'
 import { KEY_BYTES, SIGNATURE_BYTES } from './ed25519'
 import { GenerationMap } from './generationMap'
 import { HASH_BYTES, sha256 } from './hash'
 
-/** Some hundred heights of a hundred votes for fifty nodes; about 120 bytes each, so at most 4 MiB. */
+/**
+ * Maximum cached valid signatures. This covers a few hundred heights of a hundred votes each, and
+ * takes at most 4 MiB at about 120 bytes per entry.
+ */
 const MAX_ACCEPTED_VERDICTS = 32_768
 
-/** Apart from the accepted ones, so that a flood of bad signatures evicts only its own kind; smaller, since a peer that sends many is cut off. */
+/**
+ * Maximum cached invalid signatures. They have their own map, so a flood of them cannot evict valid
+ * ones. It can be smaller, because a peer that sends many is disconnected.
+ */
 const MAX_REJECTED_VERDICTS = 4_096
 
-/** Room for key, signature and the largest vote or transaction; longer messages are hashed through a temporary array. */
+/**
+ * Size of the scratch buffer for a key, a signature and a vote or typical transaction. Longer
+ * messages use a temporary array.
+ */
 const SCRATCH_BYTES = 1_024
 
 export interface VerificationCacheStats {
-  /** Look-ups that were answered. */
+  /** Lookups that found a verdict. */
   hits: number
-  /** Look-ups that were not: each of them was a signature that had to be verified. */
+  /** Lookups that found no verdict, so the signature had to be verified. */
   misses: number
-  /** Entries now, accepted and rejected together. */
+  /** The current number of entries, valid and invalid together. */
   entries: number
 }
 
-/** A verdict is a pure function of the check, so an entry never becomes wrong; it only falls out. */
+/** A verdict is a pure function of the check, so entries are evicted but never become stale. */
 export class VerificationCache {
   private readonly accepted = new GenerationMap<string, true>(MAX_ACCEPTED_VERDICTS)
   private readonly rejected = new GenerationMap<string, true>(MAX_REJECTED_VERDICTS)
@@ -34,9 +44,11 @@ export class VerificationCache {
   private misses = 0
 
   /**
-   * The name of a check: SHA-256 over public key ‖ signature ‖ message, unambiguous as the first two have fixed lengths. A full collision-resistant
-   * digest and not a cheap fingerprint, because an enemy who finds two checks with one name could pass a forged vote off as a verified one.
-   * @param check well-formed (`isWellFormed`)
+   * Returns the cache key of a check, the SHA-256 of public key ‖ signature ‖ message. The input is
+   * unambiguous because the first two parts have fixed lengths. The key must be
+   * collision-resistant, because an attacker who found a collision could pass off a forged vote as
+   * verified.
+   * @param check a well-formed check (see `isWellFormed`)
    */
   keyOf({ publicKey, message, signature }: SignatureCheck): string {
     const length = KEY_BYTES + SIGNATURE_BYTES + message.length
@@ -47,7 +59,7 @@ export class VerificationCache {
     return textOf(sha256(input))
   }
 
-  /** @returns the verdict, or undefined when it is not known */
+  /** @returns the cached verdict, or undefined if there is none */
   get(key: string): boolean | undefined {
     if (this.accepted.get(key)) {
       this.hits++
@@ -61,7 +73,7 @@ export class VerificationCache {
     return undefined
   }
 
-  /** Is the verdict known? Counts as no look-up. */
+  /** Returns whether a verdict is cached, without counting a hit or a miss. */
   knows(key: string): boolean {
     return this.accepted.get(key) !== undefined || this.rejected.get(key) !== undefined
   }
@@ -80,8 +92,10 @@ const staged = new Uint8Array(HASH_BYTES)
 const u = new Uint16Array(staged.buffer) as unknown as Sixteen
 
 /**
- * Sixteen UTF-16 units: a Map compares and hashes short strings faster than hex ones. It never leaves this process, so byte order is no matter.
- * Spelled out, because spreading a typed array into a call costs three times as much, and this runs for each signature.
+ * Converts a digest to a string of sixteen UTF-16 code units, which a Map hashes and compares
+ * faster than hex. The string never leaves this process, so byte order does not matter. The
+ * arguments are written out because spreading a typed array costs three times as much, and this
+ * runs for every signature.
  */
 function textOf(digest: Uint8Array): string {
   staged.set(digest)

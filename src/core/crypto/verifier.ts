@@ -1,26 +1,34 @@
 /**
- * The rule for signatures (reasons in ed25519.ts) and its two drivers: a synchronous one for the simulator and an asynchronous one for
- * WebCrypto, which answers by promise only. The rule itself is written once, as a generator that asks its driver one question.
+ * The signature validity rule (explained in ed25519.ts) and its two drivers. The synchronous driver
+ * serves the simulator, and the asynchronous one serves WebCrypto, which only returns promises. The
+ * rule is written once, as a generator that yields when it needs the fast verifier's result.
  */
 import type { SignatureCheck } from './ed25519'
 import { isWellFormed, verifyZip215 } from './ed25519'
 import type { VerificationCache } from './verificationCache'
 
-/** Fewer unknown signatures than this are judged on the spot: going to another thread and back costs as much as some of them. */
+/**
+ * Batches with fewer uncached signatures are verified locally, because a round trip to another
+ * thread costs as much as several verifications.
+ */
 const LEAST_OFFLOADED = 16
 
-/** Signatures handed to the host at once: a host has few threads for them, and a page wants to be asked in between. */
+/**
+ * Maximum signatures passed to the platform verifier at a time. The platform has few threads for
+ * them, and the page must stay responsive between batches.
+ */
 const PREFETCH_BATCH = 256
 
 /**
- * A platform's verifier for the synchronous driver. Its yes is final, its no is not. It must be a correct Ed25519 verifier, so that it never accepts what
- * ZIP215 rejects, and it must answer false instead of throwing.
+ * A platform verifier for the synchronous driver. If it accepts a signature, that is final; if it
+ * rejects one, ZIP215 decides. It must be a correct Ed25519 verifier that never accepts what ZIP215
+ * rejects, and it must return false instead of throwing.
  */
 export interface SyncFastVerifier {
   verify(check: SignatureCheck): boolean
 }
 
-/** The same by promise; it never rejects. */
+/** The asynchronous form of `SyncFastVerifier`. The promise never rejects. */
 export interface AsyncFastVerifier {
   verify(check: SignatureCheck): Promise<boolean>
 }
@@ -30,19 +38,32 @@ export interface SyncVerifier {
 }
 
 export interface AsyncVerifier {
-  /** Verdicts in the order of the checks; the promise never rejects. Cap the number of checks before: each bad signature costs the slow path. Leave the arrays unchanged meanwhile. */
+  /**
+   * Returns the verdicts in the order of the checks and never rejects. Limit the number of checks
+   * first, because each invalid signature takes the slow path. Do not modify the arrays until the
+   * promise resolves.
+   */
   verifyAll(checks: readonly SignatureCheck[]): Promise<boolean[]>
 }
 
 export interface VerifierOptions<Fast> {
   cache: VerificationCache
-  /** Null where the platform has none: verdicts are the same, only slower. */
+  /**
+   * Null if the platform has no fast verifier. Verification is then slower, with the same verdicts.
+   */
   fast: Fast | null
 }
 
 /**
- * THE rule. Malformed or S ≥ L: reject. Seen before: the same verdict. The fast verifier accepts: accept. Otherwise ZIP215 decides.
- * Yields when the fast verifier is to be asked; resume it with the answer, false where there is none. Returns the verdict.
+ * The one rule that decides whether a signature is valid:
+ *
+ * - If the check is malformed or S ≥ L, it is invalid.
+ * - If a verdict is cached, that verdict applies.
+ * - If the fast verifier accepts it, it is valid.
+ * - Otherwise ZIP215 decides.
+ *
+ * The generator yields when it needs the fast verifier. Resume it with that verifier's result, or
+ * with false if there is none. It returns the verdict.
  */
 function* signatureRule(check: SignatureCheck, cache: VerificationCache): Generator<void, boolean, boolean> {
   if (!isWellFormed(check)) return false
@@ -54,7 +75,10 @@ function* signatureRule(check: SignatureCheck, cache: VerificationCache): Genera
   return verdict
 }
 
-/** Drives the rule without a promise: for the simulator, with node:crypto's verifier in Node and with none in a browser. */
+/**
+ * Creates the simulator's synchronous verifier. The fast verifier is node:crypto in Node, and there
+ * is none in a browser.
+ */
 export function createSyncVerifier({ cache, fast }: VerifierOptions<SyncFastVerifier>): SyncVerifier {
   return {
     verify(check) {
@@ -66,7 +90,9 @@ export function createSyncVerifier({ cache, fast }: VerifierOptions<SyncFastVeri
   }
 }
 
-/** Drives the rule with promises: for a live node, with WebCrypto where the origin has it. */
+/**
+ * Creates the asynchronous verifier of a live node, which uses WebCrypto if the origin provides it.
+ */
 export function createAsyncVerifier({ cache, fast }: VerifierOptions<AsyncFastVerifier>): AsyncVerifier {
   async function verify(check: SignatureCheck): Promise<boolean> {
     const rule = signatureRule(check, cache)
@@ -77,15 +103,19 @@ export function createAsyncVerifier({ cache, fast }: VerifierOptions<AsyncFastVe
   return { verifyAll: checks => Promise.all(checks.map(verify)) }
 }
 
-/** Final verdicts by the rule, from somewhere else: a thread that does nothing but this. */
+/** Applies the full signature rule on a dedicated thread, so its verdicts are final. */
 export interface BatchJudge {
-  /** @param checks well-formed ones. @returns verdicts in their order. Rejects when there is nobody (any more) who could tell. */
+  /**
+   * @param checks well-formed checks
+   * @returns the verdicts in the same order; rejects if the thread is unavailable
+   */
   judge(checks: readonly SignatureCheck[]): Promise<boolean[]>
 }
 
 /**
- * Lets another thread do the work where there is much of it, so that this one can execute a block while the signatures of the next are judged. Verdicts are the same wherever
- * they are made; when the other thread fails, they are made here.
+ * Creates a verifier that sends large batches to another thread, so that this thread can execute
+ * one block while the signatures of the next are verified. Both threads give the same verdicts. If
+ * the other thread fails, the batch is verified locally.
  */
 export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: VerificationCache; here: AsyncVerifier; elsewhere: BatchJudge }): AsyncVerifier {
   return {
@@ -101,7 +131,7 @@ export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: Ve
       if (judged === null) return here.verifyAll(checks)
       const verdicts = new Map([...unknown.keys()].map((name, i) => [name, judged[i] === true]))
       for (const [name, verdict] of verdicts) cache.set(name, verdict)
-      // What was known before may have fallen out meanwhile.
+      // Verdicts that were cached before the await may have been evicted since.
       const known = names.map(name => (name === null ? false : (verdicts.get(name) ?? cache.get(name))))
       return known.every(verdict => verdict !== undefined) ? known : here.verifyAll(checks)
     }
@@ -109,9 +139,11 @@ export function createOffloadingVerifier({ cache, here, elsewhere }: { cache: Ve
 }
 
 /**
- * For a synchronous driver on a host that only verifies by promise: has the verdicts put into the cache before they are asked for. What is not there in
- * time, or has fallen out, the synchronous verifier decides by itself, the same way.
- * @returns a function that resolves when the verdicts on all these checks are known; it never rejects, and verifies no signature twice
+ * Creates a function that fills the cache ahead of a synchronous verifier, for platforms that can
+ * only verify asynchronously. If a verdict is late or has been evicted, the synchronous verifier
+ * computes it with the same result.
+ * @returns a function that resolves once all given checks are verified; it never rejects and never
+ *   verifies a signature twice
  */
 export function createPrefetch(options: VerifierOptions<AsyncFastVerifier>): (checks: readonly SignatureCheck[]) => Promise<void> {
   const { cache } = options

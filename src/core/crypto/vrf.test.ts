@@ -10,7 +10,9 @@ import { verifyVrf, VRF_OUTPUT_BYTES, VRF_PROOF_BYTES, vrfOutput } from './vrf'
 const hex = (text: string) => fromHex(text) as Uint8Array
 const { n: L, p: P } = Point.CURVE()
 
-/** RFC 9381 Appendix B.3. The counters at which its try-and-increment ends are not all zero. */
+/**
+ * Test vectors from RFC 9381 Appendix B.3. At least one needs a non-zero try-and-increment counter.
+ */
 const RFC_9381 = [
   {
     name: 'example 16',
@@ -41,8 +43,9 @@ const RFC_9381 = [
   }
 ]
 
-// A second, slow reading of the RFC: Node's SHA-512, one multiplication after the other, and no rule about the key. It makes the proofs that a cheat
-// would make, and tells that they satisfy the equations where `verifyVrf` has to refuse them for another reason.
+// A slow, independent implementation of the RFC, with Node's SHA-512, separate multiplications and
+// no key validation. It creates the proofs that an attacker would, and shows that they satisfy the
+// equations in cases where `verifyVrf` must reject them for another reason.
 
 const frame = (purpose: number, ...parts: Uint8Array[]) =>
   Uint8Array.from(
@@ -77,7 +80,7 @@ function slowHashToCurve(publicKey: Uint8Array, alpha: Uint8Array): { h: Point; 
 
 const slowChallenge = (publicKey: Uint8Array, points: Point[]) => frame(2, publicKey, ...points.map(point => point.toBytes())).slice(0, 16)
 
-/** The equations alone; the key may be of any order and any encoding. */
+/** Checks only the verification equations, for a key of any order and any encoding. */
 function slowEquationsHold(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint8Array): boolean {
   const [y, gamma] = [Point.fromBytes(publicKey, true), Point.fromBytes(proof.slice(0, 32), true)]
   const [c, s] = [number(proof.slice(32, 48)), number(proof.slice(48))]
@@ -88,18 +91,26 @@ function slowEquationsHold(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint
 }
 
 interface Cheat {
-  /** As it is presented: encodes [scalar]B plus, perhaps, a point of small order. */
+  /**
+   * The key that is presented to the verifier. It encodes [scalar]B, optionally plus a small-order
+   * point.
+   */
   publicKey: Uint8Array
   scalar: bigint
-  /** Added to Gamma. */
+  /** A point that is added to Gamma. */
   extra?: Point
-  /** Another nonce gives another proof. */
+  /** The first nonce to try. Different nonces give different proofs. */
   nonce?: bigint
-  /** A challenge divisible by 8 makes what is of small order vanish from the equations. */
+  /**
+   * The challenge must be a multiple of this. A multiple of 8 cancels small-order components in the
+   * equations.
+   */
   challengeDividedBy?: bigint
 }
 
-/** A proof by someone who holds the key and follows the RFC only as far as it pays. */
+/**
+ * Creates a proof as a malicious key holder would, deviating from the RFC as the options specify.
+ */
 function cheat(alpha: Uint8Array, { publicKey, scalar, extra = Point.ZERO, nonce = 1n, challengeDividedBy = 1n }: Cheat): Uint8Array {
   const { h } = slowHashToCurve(publicKey, alpha)
   const gamma = h.multiply(scalar, false).add(extra)
@@ -115,7 +126,10 @@ function flipBit(bytes: Uint8Array, bit: number): Uint8Array {
   return flipped
 }
 
-/** The eight points of order 1, 2, 4 and 8: multiples of [L]Q, for a Q whose part of small order has order 8. */
+/**
+ * The eight points of order 1, 2, 4 and 8. They are the multiples of [L]Q for a point Q whose
+ * small-order component has order 8.
+ */
 const SMALL_ORDER: Point[] = (() => {
   for (let y = 2n; ; y++) {
     const bytes = littleEndian(y, 32)
@@ -126,7 +140,9 @@ const SMALL_ORDER: Point[] = (() => {
   }
 })()
 
-/** Every byte string that a decoder may take for a point of small order: y or y + p, with either sign, as far as ZIP215 decodes it. */
+/**
+ * Every encoding that ZIP215 decodes to a small-order point, using y or y + p with either sign bit.
+ */
 const SMALL_ORDER_BYTES: Uint8Array[] = [
   ...new Set(
     SMALL_ORDER.flatMap(({ y }) => [y, y + P])
@@ -148,8 +164,8 @@ const PROOF = proveVrf(SECRET, ALPHA)
 const OUTPUT = vrfOutput(PROOF)!
 const OWNER = { publicKey: KEY, scalar: utils.getExtendedPublicKey(SECRET).scalar }
 
-describe('RFC 9381 Appendix B.3 (D-21: the VRF is ECVRF-EDWARDS25519-SHA512-TAI)', () => {
-  it.each(RFC_9381)('$name: proof and output', vector => {
+describe('ECVRF test vectors from RFC 9381 Appendix B.3', () => {
+  it.each(RFC_9381)('reproduces the proof and output of $name', vector => {
     const [secret, publicKey, alpha, pi] = [hex(vector.secret), hex(vector.publicKey), hex(vector.alpha), hex(vector.pi)]
     expect(toHex(publicKeyOf(secret))).toBe(vector.publicKey)
     expect(toHex(proveVrf(secret, alpha))).toBe(vector.pi)
@@ -157,15 +173,15 @@ describe('RFC 9381 Appendix B.3 (D-21: the VRF is ECVRF-EDWARDS25519-SHA512-TAI)
     expect(toHex(vrfOutput(pi)!)).toBe(vector.beta)
   })
 
-  it('the slow reading used below gives the H of the examples, and one of them needs more than the first counter', () => {
+  it('reproduces each example’s H with the reference implementation, including one with a non-zero counter', () => {
     const found = RFC_9381.map(vector => slowHashToCurve(hex(vector.publicKey), hex(vector.alpha)))
     expect(found.map(({ h }) => toHex(h.toBytes()))).toEqual(RFC_9381.map(vector => vector.h))
     expect(Math.max(...found.map(({ counter }) => counter))).toBeGreaterThan(0)
   })
 })
 
-describe('proving and verifying', () => {
-  it('what is proved verifies, with the output that the prover computed, and satisfies the slow equations', () => {
+describe('VRF proving and verification', () => {
+  it('creates proofs that verify with the prover’s output and satisfy the reference equations', () => {
     fc.assert(
       fc.property(secrets, inputs, (secret, alpha) => {
         const publicKey = publicKeyOf(secret)
@@ -180,19 +196,19 @@ describe('proving and verifying', () => {
     )
   })
 
-  it('equal arguments give equal bytes, other keys and inputs other outputs', () => {
+  it('is deterministic and gives different outputs for different keys or inputs', () => {
     expect(proveVrf(SECRET, ALPHA)).toEqual(PROOF)
     const outputs = [0, 1, 2].flatMap(seed => ['', 'a', 'b'].map(alpha => toHex(vrfOutput(proveVrf(new Uint8Array(KEY_BYTES).fill(seed), utf8(alpha)))!)))
     expect(new Set(outputs).size).toBe(9)
   })
 
-  it('a long input is as good as a short one', () => {
+  it('proves and verifies a long input', () => {
     const alpha = new Uint8Array(10_000).fill(7)
     expect(verifyVrf(KEY, alpha, proveVrf(SECRET, alpha))).not.toBeNull()
     expect(verifyVrf(KEY, alpha.subarray(1), proveVrf(SECRET, alpha))).toBeNull()
   })
 
-  it('the arguments stay as they are, also when they are Node buffers, whose slices share memory', () => {
+  it('does not modify its arguments, even Node Buffers whose slices share memory', () => {
     const [secret, key, alpha, proof] = [Buffer.from(SECRET), Buffer.from(KEY), Buffer.from(ALPHA), Buffer.from(PROOF)]
     expect(toHex(proveVrf(secret, alpha))).toBe(toHex(PROOF))
     expect(verifyVrf(key, alpha, proof)).toEqual(OUTPUT)
@@ -200,24 +216,24 @@ describe('proving and verifying', () => {
     expect([secret, key, alpha, proof].map(toHex)).toEqual([SECRET, KEY, ALPHA, PROOF].map(toHex))
   })
 
-  it.each([0, 31, 33, 64])('refuses a seed of %i bytes', length => {
+  it.each([0, 31, 33, 64])('rejects a secret key of %i bytes', length => {
     expect(() => proveVrf(new Uint8Array(length), ALPHA)).toThrow(RangeError)
   })
 })
 
-describe('whatever is altered', () => {
-  it('each of the 640 bits of the proof: no output', () => {
+describe('VRF verification of corrupted data', () => {
+  it('rejects a proof with any one of its 640 bits flipped', () => {
     const accepted = Array.from({ length: 8 * VRF_PROOF_BYTES }, (_, bit) => bit).filter(bit => verifyVrf(KEY, ALPHA, flipBit(PROOF, bit)) !== null)
     expect(accepted).toEqual([])
   })
 
-  it('each bit of the key and of the input: no output', () => {
+  it('rejects a proof when any one bit of the key or input is flipped', () => {
     const bits = (bytes: Uint8Array) => Array.from({ length: 8 * bytes.length }, (_, bit) => bit)
     expect(bits(KEY).filter(bit => verifyVrf(flipBit(KEY, bit), ALPHA, PROOF) !== null)).toEqual([])
     expect(bits(ALPHA).filter(bit => verifyVrf(KEY, flipBit(ALPHA, bit), PROOF) !== null)).toEqual([])
   })
 
-  it('one bit of another proof, key or input: no output', () => {
+  it('rejects a bit flip in the proof, key or input for random keys and inputs', () => {
     fc.assert(
       fc.property(secrets, fc.uint8Array({ minLength: 1, maxLength: 50 }), fc.nat(), (secret, alpha, at) => {
         const [key, proof] = [publicKeyOf(secret), proveVrf(secret, alpha)]
@@ -228,7 +244,7 @@ describe('whatever is altered', () => {
     )
   })
 
-  it('bytes of no meaning are refused, never an exception', () => {
+  it('rejects arbitrary bytes without throwing', () => {
     const anything = fc.uint8Array({ maxLength: 130 })
     const key = fc.oneof(anything, secrets, fc.constant(KEY))
     const proof = fc.oneof(
@@ -249,8 +265,8 @@ describe('whatever is altered', () => {
   })
 })
 
-describe('one output per key and input', () => {
-  it('another nonce: another proof, the same output', () => {
+describe('VRF output uniqueness', () => {
+  it('gives the same output for a proof made with a different nonce', () => {
     fc.assert(
       fc.property(fc.bigInt(1n, L - 1n), nonce => {
         const proof = cheat(ALPHA, { ...OWNER, nonce })
@@ -261,7 +277,7 @@ describe('one output per key and input', () => {
     )
   })
 
-  it('a Gamma with a part of small order: verifies only when the challenge hides it, and then with the same output', () => {
+  it('gives the same output when Gamma has a small-order component that the challenge cancels', () => {
     for (const extra of SMALL_ORDER.slice(1)) {
       const hidden = cheat(ALPHA, { ...OWNER, extra, challengeDividedBy: 8n })
       expect(hidden.subarray(0, 32)).not.toEqual(PROOF.subarray(0, 32))
@@ -270,7 +286,7 @@ describe('one output per key and input', () => {
     }
   })
 
-  it('a key with a part of small order: its holder cannot choose between outputs either', () => {
+  it('does not let the holder of a mixed-order key choose between outputs', () => {
     const mixed = Point.fromBytes(KEY, false).add(SMALL_ORDER[1]!).toBytes()
     expect(isAcceptableKey(mixed)).toBe(true)
     const proofs = SMALL_ORDER.map(extra => cheat(ALPHA, { ...OWNER, publicKey: mixed, extra, challengeDividedBy: 8n }))
@@ -280,7 +296,7 @@ describe('one output per key and input', () => {
     expect(new Set(outputs.map(output => toHex(output!))).size).toBe(1)
   })
 
-  it('any other Gamma does not verify, however its proof is made', () => {
+  it('rejects a proof whose Gamma differs by more than a small-order point', () => {
     const other = { publicKey: KEY, scalar: OWNER.scalar + 1n }
     expect(verifyVrf(KEY, ALPHA, cheat(ALPHA, other))).toBeNull()
     expect(verifyVrf(KEY, ALPHA, cheat(ALPHA, { ...OWNER, extra: Point.BASE }))).toBeNull()
@@ -288,8 +304,8 @@ describe('one output per key and input', () => {
   })
 })
 
-describe('what RFC 9381 has refused', () => {
-  it('s + L, s + 2L … satisfy the equations modulo L and are no proof', () => {
+describe('VRF rejections required by RFC 9381', () => {
+  it('rejects s + L, s + 2L and so on, although they satisfy the equations modulo L', () => {
     const s = number(PROOF.subarray(48))
     const withS = (value: bigint) => concat(PROOF.subarray(0, 48), littleEndian(value, 32))
     expect(verifyVrf(KEY, ALPHA, withS(s))).toEqual(OUTPUT)
@@ -303,7 +319,7 @@ describe('what RFC 9381 has refused', () => {
     expect([L, L + 1n, 2n ** 256n - 1n].map(value => vrfOutput(withS(value)))).toEqual([null, null, null])
   })
 
-  it('bytes before or after the 80, also zeros, which would leave s as it is', () => {
+  it('rejects a proof with missing or extra bytes, including zeros that leave s unchanged', () => {
     const [zero, rest] = [Uint8Array.of(0), PROOF.subarray(0, 79)]
     for (const bytes of [concat(PROOF, zero), concat(PROOF, new Uint8Array(32)), concat(zero, PROOF), concat(zero, rest), rest, new Uint8Array()]) {
       expect(verifyVrf(KEY, ALPHA, bytes)).toBeNull()
@@ -311,7 +327,7 @@ describe('what RFC 9381 has refused', () => {
     }
   })
 
-  it('a key of small order, in every encoding, though the forged proof satisfies the equations', () => {
+  it('rejects every encoding of a small-order key, although the forged proof satisfies the equations', () => {
     expect(SMALL_ORDER_BYTES.length).toBe(14)
     for (const publicKey of SMALL_ORDER_BYTES) {
       const forged = cheat(ALPHA, { publicKey, scalar: 0n, challengeDividedBy: 8n })
@@ -320,7 +336,7 @@ describe('what RFC 9381 has refused', () => {
     }
   })
 
-  it('a Gamma of small order: decodes as the RFC has it, and is no proof of a real key', () => {
+  it('decodes a small-order Gamma as the RFC specifies, but rejects the proof for a real key', () => {
     const identityOutput = Uint8Array.from(frame(3, Point.ZERO.toBytes()))
     for (const gamma of SMALL_ORDER) {
       const forged = cheat(ALPHA, { publicKey: KEY, scalar: 0n, extra: gamma, challengeDividedBy: 8n })
@@ -331,7 +347,7 @@ describe('what RFC 9381 has refused', () => {
     }
   })
 
-  it('a Gamma that is not canonical: y ≥ p, or a sign on x = 0', () => {
+  it('rejects a non-canonical Gamma with y ≥ p or with the sign bit set for x = 0', () => {
     const tooLarge = Array.from({ length: 19 }, (_, y) => P + BigInt(y)).flatMap(y => [littleEndian(y, 32), littleEndian(y + 2n ** 255n, 32)])
     const signed = [1n, P - 1n].map(y => littleEndian(y + 2n ** 255n, 32))
     const wide = [...tooLarge, ...signed].filter(bytes => decodes(bytes, true))
@@ -343,7 +359,7 @@ describe('what RFC 9381 has refused', () => {
     }
   })
 
-  it('a Gamma that is no point', () => {
+  it('rejects a Gamma that is not a curve point', () => {
     const noPoint = Array.from({ length: 40 }, (_, y) => littleEndian(BigInt(y + 2), 32)).find(bytes => !decodes(bytes, true))!
     expect(vrfOutput(concat(noPoint, PROOF.subarray(32)))).toBeNull()
   })

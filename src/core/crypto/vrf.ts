@@ -1,15 +1,19 @@
 /**
- * ECVRF-EDWARDS25519-SHA512-TAI (RFC 9381 §5.5, suite 0x03): a random number per key and input that only the holder of the key can compute, of which
- * there is exactly one, and which everybody can check.
+ * Verifies proofs of ECVRF-EDWARDS25519-SHA512-TAI (RFC 9381 §5.5, suite 0x03). This verifiable
+ * random function has exactly one output per key and input. Only the key holder can compute the
+ * output, and any node can verify it.
  *
- * What is unique is the output, not the proof. Whoever holds the key can make other proofs for one input, by taking another nonce or by adding a point
- * of small order to Gamma, and all of them verify with the same output. So only outputs may feed randomness; the bytes of a proof, or a hash over them,
- * can be ground.
+ * The output is unique, but the proof is not. The key holder can create other proofs for the same
+ * input, by choosing another nonce or adding a small-order point to Gamma, and they all verify with
+ * the same output. Derive randomness only from outputs, because the proof bytes and any hash of
+ * them are open to grinding.
  *
- * A key of small order has the same output for every input, and everybody can prove it; such keys are refused (RFC 9381 §5.4.5), also when nobody has
- * validated the key before. Points have one encoding here, that of RFC 8032 §5.1.3; the wider decoding of signatures (ed25519.ts) does not apply.
+ * A key of small order has the same output for every input, and anyone can prove it. Verification
+ * rejects such keys (RFC 9381 §5.4.5), even if the caller has not validated the key. Points must
+ * have the canonical encoding of RFC 8032 §5.1.3; the more permissive decoding for signatures
+ * (ed25519.ts) does not apply.
  *
- * This file verifies, which involves public data only. The prover is in secretKey.ts.
+ * This file handles only public data. The prover is in secretKey.ts.
  */
 import { equalBytes } from '../bytes'
 import { curve } from './curve'
@@ -28,7 +32,10 @@ interface Proof {
   s: Uint8Array
 }
 
-/** RFC 9381 §5.4.4, except that Gamma stays encoded. @returns null for a wrong length or s ≥ L */
+/**
+ * Splits a proof as in RFC 9381 §5.4.4, but leaves Gamma encoded.
+ * @returns null if the length is wrong or s ≥ L
+ */
 function splitProof(proof: Uint8Array): Proof | null {
   if (proof.length !== VRF_PROOF_BYTES) return null
   const s = proof.subarray(POINT_BYTES + CHALLENGE_BYTES)
@@ -37,10 +44,11 @@ function splitProof(proof: Uint8Array): Proof | null {
 }
 
 /**
- * RFC 9381 §5.3, with the key validated (§5.4.5). Pure: all nodes answer alike for all bytes. Never throws.
- * @param publicKey 32 bytes; a key that is not a canonical point, or one of small order, has no valid proofs
+ * Verifies a proof (RFC 9381 §5.3) and validates the key (§5.4.5). The function is pure and never
+ * throws, so all nodes get the same result for any bytes.
+ * @param publicKey 32 bytes; a non-canonical or small-order key has no valid proofs
  * @param alpha the input, of any length
- * @returns the 64-byte output, the only one this key has for this input, or null when the proof does not hold
+ * @returns the unique 64-byte output for this key and input, or null if the proof is invalid
  */
 export function verifyVrf(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint8Array): Uint8Array | null {
   const parts = splitProof(proof)
@@ -55,8 +63,9 @@ export function verifyVrf(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint8
 }
 
 /**
- * RFC 9381 §5.2: the output of a proof that is not checked. For one's own proof; anybody else's goes through `verifyVrf`.
- * @returns 64 bytes, or null when the bytes do not decode as a proof
+ * Returns the output of a proof without verifying it (RFC 9381 §5.2). Use it only for the node's
+ * own proofs, and `verifyVrf` for all others.
+ * @returns 64 bytes, or null if the bytes do not decode as a proof
  */
 export function vrfOutput(proof: Uint8Array): Uint8Array | null {
   const parts = splitProof(proof)

@@ -1,13 +1,25 @@
-/** A verifiable random function, as the chain uses it. One scheme holds for a whole network. */
+/**
+ * The chain's interface to a verifiable random function. All nodes of a network use the same
+ * scheme.
+ */
 import { vrfProver } from './secretKey'
 import { verifyVrf, vrfOutput } from './vrf'
 
 export interface VrfScheme {
-  /** @param secret 32-byte Ed25519 seed, not changed later. @returns gives the one 80-byte proof of this key for an input */
+  /**
+   * @param secret a 32-byte Ed25519 secret key, which must not be modified afterwards
+   * @returns a function that deterministically computes this key's 80-byte proof for an input
+   */
   prover(secret: Uint8Array): (alpha: Uint8Array) => Uint8Array
-  /** The 64-byte output of one's own proof, without checking it; null when the bytes are no proof. */
+  /**
+   * Returns the 64-byte output of the node's own proof without verifying it, or null if the bytes
+   * are not a proof.
+   */
   output(proof: Uint8Array): Uint8Array | null
-  /** @returns the 64-byte output, or null when the proof does not hold. Never throws */
+  /**
+   * Verifies a proof and never throws.
+   * @returns the 64-byte output, or null if the proof is invalid
+   */
   verify(publicKey: Uint8Array, alpha: Uint8Array, proof: Uint8Array): Uint8Array | null
 }
 

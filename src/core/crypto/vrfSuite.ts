@@ -1,4 +1,6 @@
-/** The hashes of ECVRF-EDWARDS25519-SHA512-TAI that prover and verifier share. Inputs are public. */
+/**
+ * The hashes of ECVRF-EDWARDS25519-SHA512-TAI that prover and verifier share. Inputs are public.
+ */
 import { sha512 } from '@noble/hashes/sha2.js'
 import { concat, equalBytes } from '../bytes'
 import type { PublicCurve } from './publicCurve'
@@ -15,7 +17,7 @@ function suiteHash(purpose: 1 | 2 | 3, ...parts: Uint8Array[]): Uint8Array {
 }
 
 /**
- * RFC 9381 §5.4.1.1, try and increment: the point H of a key and an input.
+ * Hashes a key and an input to the point H by try-and-increment (RFC 9381 §5.4.1.1).
  * @returns null if all 256 counters fail, which has probability 2⁻²⁵⁶
  */
 export function hashToCurve(curve: PublicCurve, publicKey: Uint8Array, alpha: Uint8Array): Uint8Array | null {
@@ -32,7 +34,8 @@ export function challengeOf(...points: [y: Uint8Array, h: Uint8Array, gamma: Uin
 }
 
 /**
- * RFC 9381 §5.2. Clearing the cofactor removes any small-order part that the prover added.
+ * Computes the VRF output from Gamma (RFC 9381 §5.2). Clearing the cofactor removes any small-order
+ * component that the prover added.
  * @returns null if Gamma does not decode
  */
 export function outputOf(curve: PublicCurve, gamma: Uint8Array): Uint8Array | null {

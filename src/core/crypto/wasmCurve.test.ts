@@ -55,7 +55,7 @@ describe('the WebAssembly curve', () => {
   })
 })
 
-describe('with a substitute for WebAssembly', () => {
+describe('with a stubbed WebAssembly global', () => {
   const [seed, message] = [new Uint8Array(32).fill(7), Uint8Array.of(1, 2, 3)]
   const signer = createSigner(seed)
   const [signature, proof] = [signer.sign(message), signer.prove(message)]
@@ -77,7 +77,7 @@ describe('with a substitute for WebAssembly', () => {
   it.each([
     ['missing', undefined],
     ['refused', { Module: WebAssembly.Module, Instance: refuse }]
-  ])('signs, proves and verifies identically when it is %s', async (_, webAssembly) => {
+  ])('signs, proves and verifies identically when WebAssembly is %s', async (_, webAssembly) => {
     const loaded = await loadWith(webAssembly)
     const { publicKey } = signer
     for (const each of [loaded.createSigner(seed), loaded.createInsecureSigner(seed)])
@@ -87,7 +87,7 @@ describe('with a substitute for WebAssembly', () => {
     expect([publicKey, new Uint8Array(32)].map(loaded.isAcceptableKey)).toEqual([true, false])
   })
 
-  it('a real signer never calls into it', async () => {
+  it('never calls WebAssembly from a real signer', async () => {
     const { Module, Instance } = WebAssembly
     let calls = 0
     const counted = value => (typeof value === 'function' ? (...given) => (calls++, value(...given)) : value)

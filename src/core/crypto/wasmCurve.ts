@@ -3,9 +3,12 @@ import { toHex } from '../bytes'
 import { clearCofactor, decodeBasePoint, decodePoint, encodePoint, Multiples, newPoint, subtractPoint } from './points'
 import type { PublicCurve } from './publicCurve'
 
-/** Keys with a cached table: twice a full validator set. A miss costs about three verifications. */
+/**
+ * Maximum keys with a cached table, which is twice a full validator set. A cache miss costs about
+ * three verifications.
+ */
 export const MAX_KEY_TABLES = 256
-/** Rows of a key's table, 23 kB in all; twice as many would save a twentieth of the time. */
+/** Rows in a key's table, which takes 23 kB. Twice as many would save only 5% of the time. */
 const KEY_ROWS = 16
 /** Rows of the base point's table, which every verification uses. */
 const BASE_ROWS = 32

@@ -6,15 +6,16 @@ import type { RoundClock } from './family'
 
 const ANCHOR = 1_000_000
 
-describe('slots anchored at the parent (F-55)', () => {
-  it('whoever enters late goes on at the slot that is open, and all later ones are whole', () => {
+describe('slots counted from the parent’s time', () => {
+  it('starts a late validator at the open slot and gives every later rank a full slot', () => {
     const clock: RoundClock = { anchor: ANCHOR, start: ANCHOR + 3 * 1200 + 700, slotMs: 1200 }
     expect(firstOpenRank(clock)).toBe(3)
     expect([0, 3, 4, 6].map(rank => slotAfterAnchor(rank, clock) - clock.start)).toEqual([0, 0, 1200, 3600])
   })
 
-  // With slots that have grown since, a round is always late by the old measure. Two validators must still agree about when a rank's time comes, or both vote for whatever is first.
-  it('R2, R3: however late the round and however long the slots, two validators that enter a little apart give a rank its time no further apart than that, or one slot', () => {
+  // After slots have grown, a round always appears late when measured in the old slot length. Two
+  // validators must still agree on when a rank is due, or each votes for the first block it sees.
+  it('keeps two validators’ times for a rank within one slot or the gap between their entry times, for any delay and slot length (R2, R3)', () => {
     const cases = fc.record({
       slotMs: fc.integer({ min: 20, max: 70_000 }),
       late: fc.nat(10_000_000),
@@ -32,11 +33,11 @@ describe('slots anchored at the parent (F-55)', () => {
   })
 })
 
-describe('the line (R1)', () => {
+describe('createRankLookup (R1)', () => {
   const keys = Array.from({ length: 12 }, (_, i) => signerAt(i).publicKey)
   const state = createNetwork(keys.length).tree.final.state!
 
-  it('each rank belongs to exactly one agent, and each agent’s next one is the first of its own from there on', () => {
+  it('assigns each rank to exactly one agent and returns each agent’s next rank from a given start', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: keys.length }), fc.nat(50), fc.oneof(fc.nat(100), fc.constant(MAX_RANK)), (ranked, from, open) => {
         const line = lineOn(state, lowestTicketFirst(state.chain.previousSeed, keys.slice(0, ranked)), from)

@@ -1,4 +1,7 @@
-/** What most families do alike. A family that wants it otherwise writes its own. */
+/**
+ * Proposer ranking, slot timing and payout helpers that most families share. A family that needs
+ * different behaviour provides its own.
+ */
 import { compareBytes, equalBytes, hexOf } from '../bytes'
 import { taggedHash } from '../crypto/hash'
 import { fail } from '../result'
@@ -15,8 +18,12 @@ export const NO_CLAIM = new Uint8Array(0)
 const isUnpunished = ({ status }: AgentRecord): boolean => status !== AGENT_PENALISED
 
 /**
- * Everybody alive; when nobody is, the last who were, and everybody else only when these are penalised: a chain that outlived every heartbeat must still be able to wake up.
- * With older rules everybody at once.
+ * Returns the agents that are alive. A chain must be able to resume after every heartbeat has
+ * expired, so if no agent is alive, this falls back to the unpenalised agents that were alive last,
+ * and then to all unpenalised agents.
+ *
+ * Before rules version 7 the state does not record which agents were alive last, so the only
+ * fallback is all unpenalised agents.
  */
 export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const agents = expectedAgents(parent)
@@ -26,10 +33,13 @@ export function eligibleAgents(parent: WorldState, ttl: number): readonly AgentR
   return last.length > 0 ? last : parent.agents().filter(isUnpunished)
 }
 
-/** A rank is a u32. */
+/** The highest rank, because a header stores its rank as a u32. */
 export const MAX_RANK = 0xffff_ffff
 
-/** Blocks from a registration until the agent is ranked: the seed that ranks it must be younger than its key. */
+/**
+ * Blocks from an agent's registration until it is ranked. The beacon that ranks an agent must be
+ * newer than its key.
+ */
 export const SETTLING_BLOCKS = 3
 
 function isSettled({ registeredAt }: AgentRecord, parent: WorldState): boolean {
@@ -37,8 +47,12 @@ function isSettled({ registeredAt }: AgentRecord, parent: WorldState): boolean {
 }
 
 /**
- * Who may be ranked. R1 wants nothing in a rank that a proposer can vary, and a key can be varied: block h is ranked by seed(h − 2), so a key that comes into block h − 1 could
- * have been chosen to rank first. Eligible agents registered up to h − 3 count; when there are none, every eligible one.
+ * Returns the agents that may be ranked for the next block h: the eligible agents that registered
+ * at height h − 3 or earlier, or all eligible agents if there are none.
+ *
+ * R1 forbids a rank to depend on anything that a proposer can choose, and a proposer can choose its
+ * key. Block h is ranked by seed(h − 2), so a key registered in block h − 1 could have been chosen
+ * to rank first.
  */
 export function settledAgents(parent: WorldState, ttl: number): readonly AgentRecord[] {
   const eligible = eligibleAgents(parent, ttl)
@@ -46,7 +60,10 @@ export function settledAgents(parent: WorldState, ttl: number): readonly AgentRe
   return settled.length > 0 ? settled : eligible
 }
 
-/** @param rankSeed seed(h − 2) on the block's own branch */
+/**
+ * Returns a proposer's lottery ticket. The lowest ticket ranks first.
+ * @param rankSeed the beacon seed(h − 2) on the block's own branch
+ */
 export function ticketOf(rankSeed: Uint8Array, proposer: Uint8Array): Uint8Array {
   return taggedHash('rank', rankSeed, proposer)
 }
@@ -55,7 +72,7 @@ export function byTicket(a: RankedProposer, b: RankedProposer): number {
   return compareBytes(a.ticket, b.ticket)
 }
 
-/** The same for whatever order the proposers are named in. */
+/** Ranks proposers by ascending ticket. The result does not depend on the input order. */
 export function lowestTicketFirst(rankSeed: Uint8Array, proposers: readonly Uint8Array[]): RankedProposer[] {
   return proposers.map(publicKey => ({ publicKey, ticket: ticketOf(rankSeed, publicKey) })).sort(byTicket)
 }
@@ -65,21 +82,29 @@ export function rankIn(ranking: readonly RankedProposer[], publicKey: Uint8Array
   return rank === -1 ? null : rank
 }
 
-/** Those who come after the ranked. `placeOf`: -1 for who has no place among them. */
+/**
+ * The agents that come after those the family ranks. `positionOf` returns -1 for an agent that is
+ * not among them.
+ */
 interface Others {
   readonly count: number
   placeOf(publicKey: Uint8Array): number
 }
 
 /**
- * All who were not penalised and are not ranked by the family. Validators come first, by ticket: nothing becomes final without them anyway, and a registry may hold thousands
- * who have gone. The rest follow as they have registered, so that no key can be chosen for its place.
+ * Orders all unpenalised agents that the family does not rank. Validators come first, by ticket,
+ * because nothing can be finalised without them and the registry may hold thousands of departed
+ * agents. The others follow in registration order, so that a key cannot be chosen to obtain a
+ * better position.
  */
 function lastResort(parent: WorldState, ranked: readonly RankedProposer[]): Others {
   return parent.knowsAttendance ? byRegistry(parent, ranked) : byCount(parent, ranked)
 }
 
-/** Each at its own place in the registry, also where somebody before it has no turn: nobody else's record is asked for. */
+/**
+ * Positions each non-validator by its registry index, leaving gaps for agents that have no turn
+ * here. A lookup therefore does not need the records of other non-validators.
+ */
 function byRegistry(parent: WorldState, ranked: readonly RankedProposer[]): Others {
   const validators = (parent.decidedSets().sets[0] ?? []).map(({ publicKey }) => publicKey)
   const waiting = validators.filter(key => rankIn(ranked, key) === null && parent.agent(key)?.status !== AGENT_PENALISED)
@@ -108,26 +133,32 @@ function byCount(parent: WorldState, ranked: readonly RankedProposer[]): Others 
   return { count: keys.length, placeOf: publicKey => keys.findIndex(key => equalBytes(key, publicKey)) }
 }
 
-/** The first of start, start + step, start + 2 · step … that is not below `least`. */
+/** Returns the first of start, start + step, start + 2 · step, … that is at least `min`. */
 function nextInSteps(start: number, step: number, least: number): number {
   return start + Math.max(0, Math.ceil((least - start) / step)) * step
 }
 
-/** The first rank of an agent that is not below `open`, 0 unless told; null: it was penalised, or is not registered. A rank r is an agent's own when `line(agent, r)` is r. */
+/**
+ * Returns an agent's first rank at or above `minRank` (default 0), or null if the agent is
+ * penalised or unregistered. An agent holds rank r exactly when `lookup(agent, r)` returns r.
+ */
 type Line = (publicKey: Uint8Array, open?: number) => number | null
 
 /**
- * R1: everybody who was not penalised has a turn. First those whom the family ranks, then the others, as a last resort: what a family asks for (a heartbeat, a place among
- * the producers) gets onto the chain by a block only, so whoever is here when the ranked have gone must be able to make one.
+ * Gives every unpenalised agent a turn (R1). The agents that the family ranks come first, and the
+ * others follow as a last resort. An agent can meet a family's requirements (a heartbeat, a
+ * producer registration) only through a block, so the remaining agents must be able to propose once
+ * all ranked agents have left.
  *
- * The line goes round, for families whose ranks are moments and never end: each lap of the ranked is followed by as many of the others, so that neither wait long for the
- * other, however many have gone.
- * @param ranked best first; not empty while anybody is not penalised
- * @param from the rank with which the line begins
+ * The ranking repeats, because in some families a rank is a point in time and ranks never run out.
+ * Each lap through the ranked agents is followed by up to the same number of last-resort turns, so
+ * neither group waits long for the other, however many agents have left.
+ * @param ranked best first; must not be empty while any agent is unpenalised
+ * @param from the first rank to assign
  */
 export function lineOn(parent: WorldState, ranked: readonly RankedProposer[], from = 0): Line {
   let others: Others | null = null
-  // Nobody's next turn is further away than four ranks for each agent.
+  // An agent's next turn is at most four ranks per agent away, so this keeps it within MAX_RANK.
   const latest = MAX_RANK - 4 * (parent.agentCount + (parent.knowsAttendance ? parent.currentSet.weights.size : 0))
   return (publicKey, open = 0) => {
     const least = Math.max(0, Math.min(open, latest) - from)
@@ -145,13 +176,16 @@ export function lineOn(parent: WorldState, ranked: readonly RankedProposer[], fr
   }
 }
 
-/** `checkTurn` where everybody knows all ranks: the proposer says which is its own, and claims nothing more. */
+/**
+ * Implements `checkTurn` for families whose ranks are public. The header must carry the proposer's
+ * rank and an empty claim.
+ */
 export function checkKnownRank(rank: number | null, header: Header): Failure | null {
   if (rank !== header.rank) return fail('bad-rank', 'the proposer does not hold this rank')
   return header.claim.length === 0 ? null : fail('bad-claim', 'this family takes no claim')
 }
 
-/** A value computed once per parent state. */
+/** Wraps `compute` so that it runs once per parent state. */
 export function perParent<T>(compute: (parent: WorldState) => T): (parent: WorldState) => T {
   const known = new WeakMap<WorldState, { value: T }>()
   return parent => {
@@ -161,31 +195,40 @@ export function perParent<T>(compute: (parent: WorldState) => T): (parent: World
   }
 }
 
-/** R2, R3 where slots count from the round's start. */
+/**
+ * Returns the start time of a rank's slot when slots count from the start of the round (R2, R3).
+ */
 export function slotAfterStart(rank: number, clock: RoundClock): number {
   return clock.start + rank * clock.slotMs
 }
 
 /**
- * Slots anchored at the parent: the first rank whose slot was open when this node entered the round. Ranks before it are as good as missed; they keep their
- * place in the order, and their time has come at once. Counted in slots as long as they are now: with shorter ones, of two validators that enter a late round a little apart one
- * would have passed ranks that the other still waits long for, and both would notarise several blocks.
+ * For slots that count from the parent's time, returns the first rank whose slot was still open
+ * when this node entered the round. Earlier ranks count as missed. They keep their order but are
+ * due immediately.
+ *
+ * The elapsed time is measured in the current, possibly grown, slot length. With shorter slots, two
+ * validators that enter a late round slightly apart would disagree by several ranks. One would skip
+ * ranks that the other still waits for, and both would notarise several blocks.
  */
 export function firstOpenRank({ start, anchor, slotMs }: RoundClock): number {
   return Math.max(0, Math.floor((start - anchor) / slotMs))
 }
 
-/** R2, R3 where slots count from the parent's time: as `slotAfterStart`, from the first open rank on. */
+/**
+ * Returns the start time of a rank's slot when slots count from the parent's time (R2, R3). Works
+ * like `slotAfterStart`, but counts from the first open rank.
+ */
 export function slotAfterAnchor(rank: number, clock: RoundClock): number {
   return clock.start + Math.max(0, rank - firstOpenRank(clock)) * clock.slotMs
 }
 
-/** Reward and all fees to the proposer. */
+/** Pays all fees and the block reward, capped by the treasury's balance, to the proposer. */
 export function allToProposer(reward: bigint, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[] {
   return [{ to: proposer, amount: fees + (treasury < reward ? treasury : reward) }]
 }
 
-/** The parts that most families share; spread it and override. */
+/** Returns the members that most families share. Spread the result and override what differs. */
 export function familyDefaults(config: ChainConfig, genesis: Genesis) {
   const { blockIntervalMs } = config
   return {

@@ -14,20 +14,26 @@ import { plotOf } from './spacetime/testing/spaceNetwork'
 const FOUNDERS = 7
 const RULES = FAMILIES.flatMap(module => module.modes.map((name, mode) => [module.name, name, mode] as const))
 
-/** Nobody has a plot but these founders; only spacetime asks. */
+/**
+ * Creates a network in which only the founders in `plotters` have a plot. Only spacetime uses
+ * plots.
+ */
 function room(family: string, mode = 0, plotters: readonly number[] = []): TestNetwork {
   const plots = plotters.map(number => plotOf(signerAt(number).publicKey, number, 32))
   return createNetwork(FOUNDERS, { config: familyModule(family)!.defaultConfig(mode), heartbeatTtl: 16, plots })
 }
 
-/** The genesis with another history. */
+/** Returns the genesis state with `change` applied, to stand in for a different history. */
 function changed({ tree }: TestNetwork, change: (edit: StateEdit) => void): WorldState {
   const edit = tree.final.state!.edit()
   change(edit)
   return edit.finish()
 }
 
-/** What an agent of this state may do in a round that it has entered so late, judged by everybody else as well. */
+/**
+ * Returns an agent's header and wait for a round that it enters `lateMs` late, or null if it has no
+ * turn. Also asserts that other nodes accept the turn.
+ */
 function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8Array, lateMs = 0) {
   const family = rules.familyOf(state)
   const anchor = state.timestamp + state.config.blockIntervalMs
@@ -37,7 +43,8 @@ function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8
   const header: Header = { ...tree.final.header, ...turn, height: state.height + 1, proposer, timestamp: family.timestamp(state, turn, clock.start) }
   expect(family.checkTurn(state, header), 'others see the same order').toBeNull()
   const time = family.proposalTime(state, turn, proposer, clock)
-  // Only spacetime shows its blocks before the round's time, and nobody speaks before the node is there.
+  // Only spacetime proposes before the round starts, and only if the node entered the round on
+  // time.
   const early = family.name === 'spacetime' && lateMs === 0 ? clock.slotMs : 0
   expect(time).toBeGreaterThanOrEqual(clock.start - early)
   const votes = family.voteTime(state, header, clock)
@@ -61,8 +68,8 @@ const history = fc.record({
   )
 })
 
-describe('R1: nobody who was not penalised is ever locked out', () => {
-  it.each(RULES)('%s, %s: whatever has happened, each has a turn of its own that all others accept', (name, _, mode) => {
+describe('turns of unpenalised agents (R1)', () => {
+  it.each(RULES)('%s, %s: gives every unpenalised agent a distinct, valid turn after any history', (name, _, mode) => {
     const networks = [room(name, mode), room(name, mode, [0, 1, 2])]
     fc.assert(
       fc.property(history, fc.constantFrom(...networks), ({ height, lateMs, agents }, network) => {
@@ -79,7 +86,7 @@ describe('R1: nobody who was not penalised is ever locked out', () => {
         }
         headers.sort((a, b) => family.compare(a, b))
         for (const [i, header] of headers.entries()) if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two are equally good').toBeLessThan(0)
-        // The last resort comes after all whom the family ranks, and owes nobody a block.
+        // Last-resort agents come after all ranked agents and are never charged for a missed turn.
         const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
         const owing = family.pool?.(state).map(toHex) ?? ranked
         for (const header of headers) expect(owing).toEqual(expect.arrayContaining(family.missed(state, header).map(toHex)))
@@ -90,7 +97,7 @@ describe('R1: nobody who was not penalised is ever locked out', () => {
   })
 })
 
-describe('rooms that stood still for good', () => {
+describe('situations that could halt a room permanently', () => {
   const waitsIn = (network: TestNetwork, changes: Partial<AgentRecord>[], height = 1) => {
     const state = changed(network, edit => {
       edit.chain.height = height
@@ -99,10 +106,10 @@ describe('rooms that stood still for good', () => {
     return changes.map((_, i) => turnOn(network, state, signerAt(i).publicKey)?.waitSlots ?? Infinity)
   }
 
-  it('chaos: the only one who has asked for a place is gone', () => {
+  it('chaos: lets other agents propose when the only registered producer is offline', () => {
     const [first, ...others] = waitsIn(room('chaos'), [{ producer: 1 }, { producer: 0 }, { producer: 0 }, { producer: 0 }])
     expect(first).toBe(0)
-    // Seven slots are for those who dislike its blocks.
+    // Seven slots are reserved for validators that delay their vote on the producer's blocks.
     expect(Math.min(...others)).toBe(1 + 7)
     expect(Math.max(...others)).toBeLessThan(16)
   })
@@ -110,11 +117,11 @@ describe('rooms that stood still for good', () => {
   it.each([
     ['has left', AGENT_LEFT],
     ['is away', AGENT_INACTIVE]
-  ])('vision: the only member %s', (_, status) => {
+  ])('vision: lets the only member propose although it %s', (_, status) => {
     expect(waitsIn(room('vision'), [{ status }])[0]).toBeLessThan(1)
   })
 
-  it('vision: all who are old enough to be drawn are gone', () => {
+  it('vision: lets newcomers propose when all agents old enough to be drawn are offline', () => {
     const newcomer = { registeredAt: 30, lastHeartbeat: 40 }
     const waits = waitsIn(room('vision'), [{ lastHeartbeat: 40 }, newcomer, newcomer, newcomer], 40)
     expect(waits[0]).toBeLessThan(1)
@@ -124,13 +131,13 @@ describe('rooms that stood still for good', () => {
   it.each<[string, number[]]>([
     ['with plots', [0, 1, 2, 3]],
     ['without plots', []]
-  ])('spacetime %s: one went on alone until the heartbeats of the others had run out, and is gone now', (_, plotters) => {
+  ])('spacetime %s: lets agents with expired heartbeats propose when the only live agent is offline', (_, plotters) => {
     const network = room('spacetime', 0, plotters)
     const waits = waitsIn(network, [{ lastHeartbeat: 17 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }, { lastHeartbeat: 0 }], 17)
     expect(Math.max(...waits)).toBeLessThan(16 * 9 + 8)
   })
 
-  it('F-03: spacetime without plots: no key that fits a seed already known comes before those who are older', () => {
+  it('spacetime without plots: ranks a key registered after the beacon was known behind all older keys', () => {
     const network = room('spacetime')
     for (let registeredAt = 11; registeredAt + SETTLING_BLOCKS > 11 + 1; registeredAt--) {
       const ranks = Array.from({ length: FOUNDERS }, (_, chosen) => {

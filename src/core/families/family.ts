@@ -1,10 +1,13 @@
 /**
- * What differs between the families of block production, and nothing else. Validity, votes, finality, state and evidence belong to the fixed
- * core, so that no family can break them.
+ * Defines the interface of a family, the pluggable strategy that selects block proposers. Validity,
+ * votes, finality, state and evidence belong to the fixed core, so no family can break them.
  *
- * A family answers three questions about the block after `parent`: whose turn is it (`ranking`, `turnOf`, `checkTurn`), when may that be said and voted for
- * (`proposalTime`, `voteTime`, `timestamp`), and what follows from it (`payouts`, `missed`, `advance`). All answers are pure functions of the parent state and
- * the arguments.
+ * A family answers three questions about the block after `parent`:
+ * - Who may propose it? (`ranking`, `turnOf`, `checkTurn`)
+ * - When may it be proposed and voted for? (`proposalTime`, `voteTime`, `timestamp`)
+ * - What effects does it have? (`payouts`, `missed`, `advance`)
+ *
+ * Every answer is a pure function of the parent state and the arguments.
  */
 import type { Schema } from '../codec'
 import type { Failure } from '../result'
@@ -14,24 +17,26 @@ import type { WorldState } from '../state/worldState'
 
 export interface RankedProposer {
   publicKey: Uint8Array
-  /** What the order was decided by, for people: the value that was compared. */
+  /** The value that determined this proposer's rank, for display. */
   ticket: Uint8Array
 }
 
-/** A proposer's place in a round: what goes into the header. */
+/** A proposer's right to propose in a round, as recorded in the block header. */
 export interface Turn {
   rank: number
-  /** The family's evidence; empty where the rank can be recomputed without it. */
+  /**
+   * Family-specific evidence for the rank. Empty if the rank can be recomputed without evidence.
+   */
   claim: Uint8Array
 }
 
-/** One node's clock for the children of one parent; all milliseconds. */
+/** One node's timing of the round that builds on a given parent. All values are in milliseconds. */
 export interface RoundClock {
-  /** R2: the later of the moment this node entered the round and `anchor`. */
+  /** The later of `anchor` and the time at which this node entered the round (R2). */
   start: number
-  /** `dueAt` of the parent: the same on every node. */
+  /** The round's base time, `dueAt(parent)`. It is the same on every node. */
   anchor: number
-  /** 2Δ as it is now: longer than configured while finality lags. */
+  /** The current slot length (2Δ). It exceeds the configured length while finality lags. */
   slotMs: number
 }
 
@@ -46,77 +51,128 @@ export type PlacedHeader = Omit<Header, 'stateRoot'>
 export interface Family {
   readonly name: string
   readonly config: ChainConfig
-  /** `rank`: R3 as it stands. `arrival`: the i-th valid block that reached this validator has rank i for its votes (midnight C). */
+  /**
+   * How a validator orders blocks for voting. `rank` follows R3. With `arrival`, the validator
+   * treats the i-th valid block it received as rank i (midnight's `firstToQuorum` mode).
+   */
   readonly voting: 'rank' | 'arrival'
   /**
-   * Everybody speaks at once. Only the first in line sends its body unasked; the others announce header and Merkle root, and are asked for the rest when their time
-   * comes near and nothing better is here.
+   * True if all proposers propose simultaneously and only the top-ranked one sends its block body.
+   * The others announce a header and Merkle root. Nodes fetch such a body when its slot approaches
+   * and no better block has arrived.
    */
   readonly compact: boolean
-  /** Blocks without a heartbeat after which an agent is not ranked any more. */
+  /** Blocks without a heartbeat after which an agent is no longer ranked. */
   readonly heartbeatTtl: number
-  /** An agent has to ask for its place (`producer` of its record) before it is ranked. */
+  /** True if an agent must register as a producer (`producer` in its record) to be ranked. */
   readonly producersAsk: boolean
-  /** Slots that a healthy round may take before its first block can be voted for; a round counts as stalled only some slots after that. */
+  /**
+   * Slots that a healthy round may take before its first block can be voted for. They are added to
+   * the wait after which a round counts as stalled.
+   */
   readonly patienceSlots: number
-  /** After so many milliseconds without a decision, a proposal counts as timed out on screens. Decides nothing. */
+  /**
+   * Time after which the UI shows an undecided proposal as timed out. It has no effect on
+   * consensus.
+   */
   readonly deadlineMs: number
-  /** R8: the most slots by which a personality may delay its own vote here; 0: personalities have no say. */
+  /**
+   * Maximum number of slots by which a personality may delay its own vote (R8). With 0,
+   * personalities have no effect.
+   */
   readonly tasteSlots: number
-  /** R1: who may propose first, as far as the parent decides it; empty where only a claim shows it. */
+  /**
+   * Returns the ranked proposers, best first, as far as the parent state determines them (R1).
+   * Empty if ranks are revealed only by claims.
+   */
   ranking(parent: WorldState): readonly RankedProposer[]
-  /** The first turn of this agent on `parent` whose time is not over at `clock.start`; null: none. */
+  /**
+   * Returns this agent's first turn on `parent` that has not expired at `clock.start`, or null if
+   * it has none.
+   */
   turnOf(parent: WorldState, self: Uint8Array, clock: RoundClock): Turn | null
-  /** R1: `header.proposer` holds `header.rank` by its claim, and its timestamp is the one of that turn. */
+  /**
+   * Checks that the header's claim entitles `header.proposer` to `header.rank`, and that the
+   * timestamp matches that turn (R1).
+   */
   checkTurn(parent: WorldState, header: Header): Failure | null
-  /** R3's order between two blocks of one height that passed `checkTurn`: negative when `a` is better. */
+  /**
+   * Orders two blocks of the same height that passed `checkTurn` (R3). Returns a negative number if
+   * `a` is better.
+   */
   compare(a: Header, b: Header): number
-  /** R2: when this agent speaks. Where it has entered the round in time, that may be up to a slot before `clock.start`. Local time, ms. */
+  /**
+   * Returns when this agent proposes, in local milliseconds (R2). If the node entered the round on
+   * time, this may be up to one slot before `clock.start`.
+   */
   proposalTime(parent: WorldState, turn: Turn, self: Uint8Array, clock: RoundClock): number
-  /** R3 without taste: when a vote for this block may be given. Local time, ms. */
+  /**
+   * Returns the earliest time to vote for this block, in local milliseconds, before any taste delay
+   * (R3).
+   */
   voteTime(parent: WorldState, header: Header, clock: RoundClock): number
-  /** The first time that a block on this parent may bear, ms: the round on it begins then (R2), and nowhere before. */
+  /**
+   * Returns the earliest timestamp that a child of `parent` may have, in milliseconds. No node
+   * starts the round before then (R2).
+   */
   dueAt(parent: WorldState): number
-  /** R10: the timestamp of a block made now. */
+  /** Returns the timestamp for a block proposed at `now` (R10). */
   timestamp(parent: WorldState, turn: Turn, now: number): number
-  /** What the block pays out, in order, from the treasury and the fees. The sum is at most `treasury + fees`; what is left of the fees goes to the treasury. */
+  /**
+   * Returns the block's payouts in order, funded by the treasury and the fees. Their sum is at most
+   * `treasury + fees`. Fees that are not paid out go to the treasury.
+   */
   payouts(parent: WorldState, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[]
-  /** Whose turn passed unused before this block's. */
+  /** Returns the public keys of the agents that missed their turn before this block. */
   missed(parent: WorldState, header: PlacedHeader): readonly Uint8Array[]
-  /** What to remember when the family begins to rule. */
+  /**
+   * Returns the family's memory (the state it carries from block to block) when the family takes
+   * effect.
+   */
   initialMemory(state: WorldState): Uint8Array
-  /** What to remember after this block; null: as before. */
+  /** Returns the family's memory after this block, or null if it is unchanged. */
   advance(parent: WorldState, header: PlacedHeader): Uint8Array | null
-  /** Public keys of everybody who may get a turn on `parent`, for screens; absent: all that are alive. */
+  /**
+   * Returns the public keys of all agents that may get a turn on `parent`, for display. If omitted,
+   * the pool is all live agents.
+   */
   pool?(parent: WorldState): readonly Uint8Array[]
-  /** What a node asks of itself before it uses a turn; absent: nothing. */
+  /** Conditions that a node checks locally before it uses a turn. If omitted, there are none. */
   readonly gate?: GateRules
 }
 
-/** A node's own judgement about itself. It decides nothing about validity. */
+/**
+ * Conditions under which a node considers itself in sync enough to propose. They do not affect
+ * block validity.
+ */
 export interface GateRules {
-  /** Peers that have to answer. */
+  /** Minimum number of responsive peers. */
   readonly minReadyPeers: number
-  /** How far the node may be off the network's height, blocks, either way. */
+  /**
+   * Maximum distance in blocks between the node's height and the network's, in either direction.
+   */
   readonly maxDesyncBlocks: number
-  /** Snapshots in a row within that. */
+  /** Number of consecutive sync snapshots that must be within `maxDesyncBlocks`. */
   readonly eligibleStreak: number
-  /** Between two snapshots, ms. */
+  /** Interval between sync snapshots. */
   readonly snapshotMs: number
 }
 
-/** How a folder of this directory presents itself to the registry. */
+/** The entry that each family's folder exports to the registry. */
 export interface FamilyModule {
-  /** Number in the configuration. */
+  /** The number that identifies the family in a chain configuration. */
   readonly id: number
   readonly name: string
-  /** Names of the modes, by number. */
+  /** Mode names, indexed by mode number. */
   readonly modes: readonly string[]
-  /** What a network can set, all of it numbers; their meaning stands in the family's README. */
+  /**
+   * Schema of the family's configurable parameters, which are all integers. The family's README
+   * describes them.
+   */
   readonly parameters: Schema<Record<string, number>> & { readonly fields: Readonly<Record<string, UintNumberType>> }
-  /** The family's own defaults, encoded. */
+  /** Returns the default configuration for a mode, with the parameters encoded. */
   defaultConfig(mode: number): ChainConfig
-  /** @returns what is wrong with the mode or the parameters, or null */
+  /** @returns a failure if the mode or the parameters are invalid, otherwise null */
   check(config: ChainConfig): Failure | null
   create(config: ChainConfig, genesis: Genesis): Family
 }

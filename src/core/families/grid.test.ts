@@ -10,7 +10,7 @@ const SLOT_MS = 1200
 const DAY_MS = 86_400_000
 const networks = new Map([PACE_RULES - 1, PACE_RULES].map(schemaVersion => [schemaVersion, createNetwork(1, { schemaVersion })]))
 
-/** @param decided the pace of a change that waits for its epoch */
+/** @param scheduledMs the block interval of a scheduled change whose epoch has not started yet */
 function stateAt(timestamp: number, version: number, decided: number | null = null): WorldState {
   const state = networks.get(version)!.tree.final.state!
   const edit = state.edit()
@@ -20,23 +20,23 @@ function stateAt(timestamp: number, version: number, decided: number | null = nu
   return edit.finish()
 }
 
-/** Next midnight, counted from a moment of a day. */
+/** Returns the timestamp `hours` after 00:00 UTC on the day of TEST_TIME. */
 const day = (hours: number): number => Math.floor(TEST_TIME / DAY_MS) * DAY_MS + hours * 3_600_000
 const nextDaily = (hours: number, version: number) => (firstPeriod(0, DAY_MS, stateAt(day(hours), version)) - day(0)) / DAY_MS
 
-describe('R10: the first period after a parent', () => {
-  it('of another pace is the next one, and with older rules the first that is a whole interval later', () => {
+describe('firstGridTimestamp (R10)', () => {
+  it('returns the next grid point after an off-grid parent, or the first one a full interval later before rules version 5', () => {
     expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES))).toEqual([1, 1, 2, 2])
     expect([14, 23.9, 24, 24.1].map(hours => nextDaily(hours, PACE_RULES - 1))).toEqual([2, 2, 2, 3])
   })
 
-  it('leaves the round of the parent a slot', () => {
+  it('leaves at least one slot for the parent’s round', () => {
     const midnight = day(24)
     expect(firstPeriod(0, DAY_MS, stateAt(midnight - SLOT_MS, PACE_RULES))).toBe(midnight)
     expect(firstPeriod(0, DAY_MS, stateAt(midnight - SLOT_MS + 1, PACE_RULES))).toBe(midnight + DAY_MS)
   })
 
-  it('comes at the quicker pace as soon as that is decided, and never at a slower one', () => {
+  it('applies a scheduled faster pace immediately, but not a slower one', () => {
     const after = (decided: number, version: number) => firstPeriod(0, DAY_MS, stateAt(day(24), version, decided)) - day(24)
     expect(after(2000, PACE_RULES)).toBe(2000)
     expect(after(2000, PACE_RULES - 1)).toBe(DAY_MS)
@@ -50,7 +50,7 @@ describe('R10: the first period after a parent', () => {
     version: fc.constantFrom(...networks.keys())
   })
 
-  it('is what all proposers name in time and what everybody accepts, and nothing before it is accepted', () => {
+  it('returns the earliest valid timestamp, which every punctual proposer uses', () => {
     fc.assert(
       fc.property(moment, fc.nat(3 * DAY_MS), ({ intervalMs, decided, parentAt, version }, lateMs) => {
         const parent = stateAt(parentAt, version, decided)
@@ -68,7 +68,7 @@ describe('R10: the first period after a parent', () => {
     )
   })
 
-  it('is one interval later where the pace stays, by all rules', () => {
+  it('returns the parent’s time plus one interval under every rules version if the pace is unchanged', () => {
     fc.assert(
       fc.property(moment, fc.nat(1000), ({ intervalMs, version }, periods) => {
         const parentAt = TEST_TIME + periods * intervalMs

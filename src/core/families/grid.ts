@@ -1,38 +1,51 @@
 /**
- * R10 where blocks lie on a grid of periods: which times a block on a parent may bear. All of it follows from the parent's state, so whoever checks a block knows them as well
- * as whoever makes it.
+ * Timestamp rules for families whose blocks fall on a fixed time grid (R10). The valid timestamps
+ * follow from the parent state alone, so the proposer and the validators agree on them.
  */
 import { fail } from '../result'
 import type { Failure } from '../result'
 import type { Header } from '../schema'
 import type { WorldState } from '../state/worldState'
 
-/** The latest grid point not after `time`. All honest proposers of a round come to the same timestamp. */
+/**
+ * Returns the latest grid point at or before `time`. Rounding down gives all honest proposers of a
+ * round the same timestamp.
+ */
 export function gridFloor(origin: number, intervalMs: number, time: number): number {
   return origin + Math.floor((time - origin) / intervalMs) * intervalMs
 }
 
-/** Newer rules do not wait for the epoch of a quicker pace that is decided: ranks, votes and sets do not depend on it, so no branch has to know of the other's. */
+/**
+ * Returns the grid period for the child of `parent`. From rules version 5, a scheduled faster pace
+ * applies immediately instead of waiting for its epoch. This is safe because ranks, votes and
+ * validator sets do not depend on the pace, so branches need not agree on it.
+ */
 function periodOn(parent: WorldState, intervalMs: number): number {
   const decided = parent.changesPaceAtOnce ? parent.scheduled : null
   return Math.min(intervalMs, decided?.config.blockIntervalMs ?? intervalMs)
 }
 
 /**
- * How much younger than its parent a block is at least. Only a parent of another pace lies beside the grid; newer rules leave its round the slot in which a block arrives and is voted for, and
- * then take the next period.
+ * Returns the minimum time between a parent and its child. This matters only after a change of
+ * pace, which can leave the parent off the grid. From rules version 5, the parent's round gets one
+ * slot for delivery and voting, and the child takes the next grid point after that.
  */
 function leastGap(parent: WorldState, periodMs: number): number {
   return parent.changesPaceAtOnce ? Math.min(periodMs, parent.config.slotMs) : periodMs
 }
 
-/** The first time that a block on this parent may bear. Its round begins then. */
+/**
+ * Returns the earliest timestamp that a child of `parent` may have. The child's round starts then.
+ */
 export function firstPeriod(origin: number, intervalMs: number, parent: WorldState): number {
   const periodMs = periodOn(parent, intervalMs)
   return gridFloor(origin, periodMs, parent.timestamp + leastGap(parent, periodMs) + periodMs - 1)
 }
 
-/** Of a block made now: the first period after the parent, or the present one when the chain has slept. */
+/**
+ * Returns the timestamp for a block proposed at `now`. This is the first grid point after the
+ * parent, or the current grid point if the chain has been idle.
+ */
 export function gridTimestamp(origin: number, intervalMs: number, parent: WorldState, now: number): number {
   return Math.max(firstPeriod(origin, intervalMs, parent), gridFloor(origin, periodOn(parent, intervalMs), now))
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { checkConfig, configWith, FAMILIES, familyModule, parametersOf } from './registry'
 
-describe('what a network can set about a family', () => {
+describe('configWith', () => {
   const vision = familyModule('vision')!
 
-  it.each(FAMILIES.map(module => [module.name, module] as const))('%s: nothing replaced are the defaults, and one’s own defaults pass', (_, module) => {
+  it.each(FAMILIES.map(module => [module.name, module] as const))('%s: returns the defaults when nothing is overridden, and the defaults are valid', (_, module) => {
     for (const mode of module.modes.keys()) {
       expect(configWith(module, mode, {})).toEqual({ ok: true, value: module.defaultConfig(mode) })
       const same = configWith(module, mode, parametersOf(module, module.defaultConfig(mode)))
@@ -12,7 +12,7 @@ describe('what a network can set about a family', () => {
     }
   })
 
-  it('V017–V025: backups and jitter by name; the rest stays', () => {
+  it('overrides parameters by name and leaves the others unchanged', () => {
     const set = configWith(vision, 0, { backups: 3, jitterMaxMs: 200 })
     if (!set.ok) throw new Error(set.detail)
     expect(vision.parameters.deserialize(set.value.parameters)).toEqual({ ...parametersOf(vision, vision.defaultConfig(0)), backups: 3, jitterMaxMs: 200 })
@@ -25,12 +25,12 @@ describe('what a network can set about a family', () => {
     ['backups must be a whole number below 256', { backups: 256 }],
     ['backups must be a whole number', { backups: 1.5 }],
     ['backups must be a whole number', { backups: -1 }]
-  ])('%s', (reason, changes) => {
+  ])('fails with: %s', (reason, changes) => {
     const set = configWith(vision, 0, changes)
     expect(set.ok ? '' : set.detail).toContain(reason)
   })
 
-  it('what fits its field and not the family is refused by the family', () => {
+  it('leaves it to checkConfig to reject a value that fits its field but is outside the family’s range', () => {
     const set = configWith(vision, 0, { backups: 200 })
     expect(set.ok && checkConfig(set.value)).toMatchObject({ code: 'bad-config' })
   })

@@ -1,4 +1,7 @@
-/** From the numbers in a configuration to a family's rules. The only place that knows all families. */
+/**
+ * Maps a chain configuration to the rules of its family. This is the only module that knows every
+ * family.
+ */
 import { toHex } from '../bytes'
 import { decodeChecked, encode } from '../codec'
 import { assert, fail, ok } from '../result'
@@ -13,10 +16,10 @@ import type { ProofSource } from './spacetime/proofSource'
 import { spacetime, spacetimeWith } from './spacetime/rules'
 import { vision } from './vision/rules'
 
-/** In the order in which screens show them. */
+/** All families, in the order in which the UI lists them. */
 export const FAMILIES: readonly FamilyModule[] = [chaos, midnight, spacetime, vision]
 
-/** The families with this source of proofs of space. */
+/** Returns all families, with spacetime taking its proofs of space from `proofs`. */
 export function familiesWith(proofs: ProofSource): readonly FamilyModule[] {
   const outside = spacetimeWith(() => proofs)
   return FAMILIES.map(module => (module.id === outside.id ? outside : module))
@@ -26,15 +29,19 @@ export function familyModule(name: string): FamilyModule | null {
   return FAMILIES.find(module => module.name === name) ?? null
 }
 
-/** @param config of this family: one in force, or its default */
+/**
+ * Decodes a family's parameters.
+ * @param config an active or default configuration of this family
+ */
 export function parametersOf(module: FamilyModule, { parameters }: Pick<ChainConfig, 'parameters'>): Record<string, number> {
   return decodeChecked(module.parameters, parameters)
 }
 
 /**
- * The family's defaults with some of them replaced.
- * @param changes by the names that the family's README lists
- * @returns `bad-config` for a name that is not known or a number that is none; ranges are `checkConfig`'s business
+ * Returns the family's default configuration with some parameters overridden.
+ * @param changes new values, keyed by the parameter names in the family's README
+ * @returns `bad-config` if a name is unknown or a value does not fit its field. Use `checkConfig`
+ *   to check the family's own ranges.
  */
 export function configWith(module: FamilyModule, mode: number, changes: Readonly<Record<string, number>>): Result<ChainConfig> {
   const parameters = parametersOf(module, module.defaultConfig(mode))
@@ -48,7 +55,10 @@ export function configWith(module: FamilyModule, mode: number, changes: Readonly
   return ok({ ...module.defaultConfig(mode), parameters: encode(module.parameters, parameters) })
 }
 
-/** @param config from a genesis or a transaction. @returns `bad-config` with the reason, or null */
+/**
+ * Validates a configuration from a genesis or a transaction.
+ * @returns `bad-config` with the reason, or null if it is valid
+ */
 export function checkConfig(config: ChainConfig): Failure | null {
   if (config.blockIntervalMs < 100 || config.blockIntervalMs > 86_400_000) return fail('bad-config', 'block interval outside 100 ms … one day')
   if (config.slotMs < 20 || config.slotMs > 600_000) return fail('bad-config', 'slot outside 20 ms … ten minutes')
@@ -58,12 +68,17 @@ export function checkConfig(config: ChainConfig): Failure | null {
   return module.check(config)
 }
 
-/** Which family rules the block after a state. One instance per configuration, so that what it has computed about a state is computed once. */
+/**
+ * Returns the family that governs the block after `parent`. There is one instance per
+ * configuration, so its per-state caches are shared.
+ */
 export type FamilyOf = (parent: WorldState) => Family
 
 /**
- * @param genesis has passed `checkGenesis`; every configuration in a state has passed `checkConfig`
- * @param modules others in the place of some: a family whose proofs come from elsewhere
+ * Creates the `FamilyOf` function for a network.
+ * @param genesis must have passed `checkGenesis`, and every configuration in a state must have
+ *   passed `checkConfig`
+ * @param modules the available families; override this to supply a different proof source
  */
 export function familiesOf(genesis: Genesis, modules: readonly FamilyModule[] = FAMILIES): FamilyOf {
   const byState = new WeakMap<WorldState, Family>()

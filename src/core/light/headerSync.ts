@@ -1,8 +1,11 @@
 /**
- * The way from a trusted state to a peer's newest one, as a pure state machine: what it wants to know comes out, what a peer answered goes in. It jumps as far as the
- * link rule allows (stateHeader.ts) and halves the distance where it does not, so it pays for changes of the validator set and never for blocks.
+ * A pure state machine that syncs state headers from a trusted state to a peer's newest one. It
+ * emits queries and consumes the answers. It skips as far ahead as the link rule allows (see
+ * stateHeader.ts) and bisects when a header does not link, so its cost depends on the number of
+ * validator set changes and not on the number of blocks.
  *
- * One session is with one peer. Whatever that peer invents, nothing is believed that does not link; it can only waste a bounded number of answers.
+ * Each session uses one peer. A header is trusted only if it links, so a Byzantine peer can only
+ * waste a bounded number of answers.
  */
 import { equalBytes } from '../bytes'
 import { fail, ok } from '../result'
@@ -11,20 +14,32 @@ import { inspectStateHeader, linkStateHeader } from './stateHeader'
 import type { Inspected, LightNetwork, TrustedState } from './stateHeader'
 import type { StateHeader } from './schema'
 
-/** Headers on hold, each nearer than the one before it. Halving 2³² heights takes 32 steps. */
+/**
+ * The maximum number of headers waiting to be linked, each lower than the previous one. Bisecting
+ * 2³² heights takes 32 steps.
+ */
 const MAX_PIVOTS = 40
-/** Answers in one session; a validator set that changes completely every epoch needs one per change. */
+/**
+ * The maximum number of answers per session. A validator set that is replaced completely needs one
+ * answer per change.
+ */
 const MAX_ANSWERS = 1024
-/** The largest height there can be: asks a peer for its newest header. */
+/** The greatest possible height. A query for it returns the peer's newest header. */
 const NEWEST = 0xffff_ffff
 
-/** The stored state header with the greatest height in (above, height], or else the lowest one above `above`. */
+/**
+ * Requests the highest stored state header in (above, height] or, if there is none, the lowest one
+ * higher than `above`.
+ */
 export interface HeaderQuery {
   above: number
   height: number
 }
 
-/** `steps` are the headers that led here, each linked to the one before; an export of a proof needs them. */
+/**
+ * The newest trusted state and the chain of linked headers (`steps`) that led to it. Exported
+ * proofs include that chain.
+ */
 export interface SyncOutcome {
   trusted: TrustedState
   steps: readonly StateHeader[]
@@ -43,7 +58,7 @@ export class HeaderSync {
     this.#trusted = trusted
   }
 
-  /** What to ask next; null when the session is over. */
+  /** The next query to send, or null when the session is over. */
   get wants(): HeaderQuery | null {
     if (this.#done) return null
     const above = this.#trusted.height
@@ -51,15 +66,17 @@ export class HeaderSync {
     return { above, height: nearest === undefined ? NEWEST : above + Math.floor((nearest.state.height - above) / 2) }
   }
 
-  /** How far this session has come. What was reached before a failure stays good. */
+  /** The progress so far. It remains valid even if the session later fails. */
   get outcome(): SyncOutcome {
     return { trusted: this.#trusted, steps: this.#steps }
   }
 
   /**
-   * @param answer the peer's answer to `wants`, its signatures verified; null when it has none
-   * @returns whether the session is over; a failure ends it, and is the peer's: `unlinked` when it has nothing between here and its newest, `useless-answer`, or what
-   * `inspectStateHeader` and `linkStateHeader` say
+   * Processes the peer's answer to `nextQuery`.
+   * @param answer A header whose signatures have been verified, or null if the peer has none.
+   * @returns Whether more queries are needed. A failure ends the session with this peer. Its code
+   *   is `unlinked` if the peer lacks an intermediate header, `useless-answer`, or a code from
+   *   `inspectStateHeader` or `linkStateHeader`.
    */
   take(answer: StateHeader | null): Result<'more' | 'done'> {
     const result = this.#take(answer)

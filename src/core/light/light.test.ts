@@ -16,7 +16,7 @@ import { createNodeFast } from '../../platform/crypto/nodeFast'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 
-/** An honest peer's answer. */
+/** Returns the answer that an honest peer would give. */
 function answerOf(headers: readonly StateHeader[], { above, height }: HeaderQuery): StateHeader | null {
   const later = headers.filter(({ header }) => header.height > above)
   return later.filter(({ header }) => header.height <= height).at(-1) ?? later[0] ?? null
@@ -35,7 +35,7 @@ function synchronise(chain: LightChain): { sync: HeaderSync; bytes: number; ques
   return { sync, bytes, questions }
 }
 
-describe('T057: a state header shows a state root under a certificate of its own validator set', () => {
+describe('state header verification', () => {
   const network = createNetwork(4)
   const light = lightNetwork(network.genesis)
   const trusted = genesisTrust(network.genesis)
@@ -43,13 +43,13 @@ describe('T057: a state header shows a state root under a certificate of its own
   network.tree.stateOf(first)
   const good = makeStateHeader(first.header, first.state!, certificateFor(network, network.signers.slice(0, 3), first, VOTE_FINALISE))
 
-  it('is accepted from genesis, and its bytes have one reading', () => {
+  it('accepts a valid header from genesis and round-trips its encoding', () => {
     expect(verifyStateHeader(light, trusted, good, verifier)).toMatchObject({ ok: true, value: { height: 1, stateRoot: first.header.stateRoot } })
     const bytes = encode(StateHeader, good)
     expect(decode(StateHeader, bytes)).toEqual({ ok: true, value: good })
   })
 
-  it('at the end of an epoch a descendant carries the certificate: the state itself names later sets only', () => {
+  it('requires a descendant\'s certificate at the end of an epoch, where the state names only later sets', () => {
     let block = first
     while (block.height < network.genesis.epochLength) {
       block = addBlock(network.tree, makeBlock(network, block))
@@ -65,7 +65,7 @@ describe('T057: a state header shows a state root under a certificate of its own
     expect(inspectStateHeader(light, stranger)).toMatchObject({ ok: false, code: 'bad-descendants' })
   })
 
-  it('too few signers, a stranger, a wrong kind, another block, other sets, a bad signature: each refused by its name (S3)', () => {
+  it('rejects each kind of invalid certificate or validator set with its own error code (S3)', () => {
     const { certificate } = good
     const refused = (header: StateHeader) => verifyStateHeader(light, trusted, header, verifier)
     const sign = (signers: Parameters<typeof certificateFor>[1], kind?: number) => certificateFor(network, signers, first, kind ?? VOTE_FINALISE)
@@ -79,21 +79,21 @@ describe('T057: a state header shows a state root under a certificate of its own
     expect(refused({ ...good, certificate: { ...certificate, signatures: forged } })).toMatchObject({ code: 'bad-signature' })
   })
 
-  it('a checkpoint is a block hash: it covers the state root, and so the sets', () => {
+  it('trusts a header only if its block hash matches the trusted checkpoint', () => {
     expect(trustCheckpoint(light, { height: 1, hash: first.hashBytes }, good)).toMatchObject({ ok: true, value: { height: 1 } })
     expect(trustCheckpoint(light, { height: 1, hash: new Uint8Array(32) }, good)).toMatchObject({ code: 'other-block' })
   })
 })
 
-describe('T060, F-29: what is believed chains from genesis', () => {
-  it('one header suffices while a third of a known set still signs', () => {
+describe('HeaderSync', () => {
+  it('needs one header while a third of a known set still signs', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 1 })
     const { sync, questions } = synchronise(chain)
     expect(questions).toBe(1)
     expect(sync.outcome.trusted.stateRoot).toEqual(chain.state.root)
   })
 
-  it('sets that change completely cost one header per change, never more', () => {
+  it('needs one header per change when the set is replaced completely', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 30 })
     const { sync, bytes } = synchronise(chain)
     expect(sync.outcome.trusted.hash).toEqual(blockHash(chain.network.networkId, chain.headers.at(-1)!.header))
@@ -101,7 +101,7 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     expect(bytes).toBeLessThanOrEqual(64 * 1024)
   })
 
-  it('each header on the way links to the one before it, with signatures', () => {
+  it('produces steps that each verify against the previous one, including their signatures', () => {
     const chain = createLightChain({ founders: 8, blocks: 600, changes: 5, replaced: 8 })
     let trusted = genesisTrust(chain.genesis)
     for (const step of synchronise(chain).sync.outcome.steps) {
@@ -112,7 +112,7 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     expect(trusted.stateRoot).toEqual(chain.state.root)
   })
 
-  it('a chain of invented validators does not link, however well it holds together', () => {
+  it('does not trust a self-consistent chain signed by forged validators', () => {
     const chain = createLightChain({ founders: 4, blocks: 100, changes: 1, replaced: 1 })
     const strangers = Array.from({ length: 4 }, (_, i) => signerAt(500 + i))
     const keys = new Map(strangers.map(signer => [toHex(signer.publicKey), signer]))
@@ -130,7 +130,8 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     if (!far.ok || !near.ok) throw new Error('a forgery holds together')
     expect(linkStateHeader(trusted, far.value)).toMatchObject({ code: 'not-linked' })
     expect(linkStateHeader(trusted, near.value)).toMatchObject({ code: 'different-set' })
-    // The liar goes on inventing nearer and nearer ones: the session ends, nothing is believed.
+    // The Byzantine peer keeps forging lower headers. The session must end without trusting any of
+    // them.
     const sync = new HeaderSync(chain.network, trusted)
     let height = 97
     for (let query = sync.wants; query !== null; query = sync.wants) {
@@ -141,7 +142,7 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     expect(sync.outcome).toMatchObject({ trusted, steps: [] })
   })
 
-  it('a third of a known set suffices, since fewer lie; less does not', () => {
+  it('links directly when a third of a known set signs, and needs an extra step with less', () => {
     const linked = [4, 5].map(replaced => {
       const chain = createLightChain({ founders: 6, blocks: 400, changes: 1, replaced })
       const far = inspectStateHeader(chain.network, chain.headers.at(-1)!)
@@ -152,7 +153,7 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     expect(linked[1]).toMatchObject({ direct: { code: 'not-linked' }, steps: 2 })
   })
 
-  it('a peer that has nothing newer ends the session; one that has nothing in between is left', () => {
+  it('completes when the peer has nothing newer, and fails when it lacks an intermediate header', () => {
     const chain = createLightChain({ founders: 4, blocks: 400, changes: 2, replaced: 4 })
     const idle = new HeaderSync(chain.network, genesisTrust(chain.genesis))
     expect(idle.take(null)).toEqual({ ok: true, value: 'done' })
@@ -162,7 +163,7 @@ describe('T060, F-29: what is believed chains from genesis', () => {
     expect(gap.wants).toBeNull()
   })
 
-  it('a certificate under the old set is no certificate under the new one (R9)', () => {
+  it('rejects a certificate signed by the old set after the set has changed (R9)', () => {
     const chain = createLightChain({ founders: 4, blocks: 400, changes: 1, replaced: 4 })
     const newest = chain.headers.at(-1)!
     const founders = genesisTrust(chain.genesis).sets[0]!

@@ -1,6 +1,7 @@
 /**
- * What a light client reads instead of blocks. A *state header* shows a state root under a finality certificate, together with the validator sets that this very state
- * names: they prove the certificate now, and later headers after it.
+ * The wire formats that a light client reads instead of blocks. A *state header* proves a state
+ * root with a finality certificate and includes the validator sets from that same state. Those sets
+ * verify both this certificate and later headers.
  */
 import { MAX_LOOKAHEAD_EPOCHS } from '../limits'
 import type { ValidatorSets } from '../schema'
@@ -9,20 +10,25 @@ import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from
 import type { ValueOf } from '../ssz'
 
 /**
- * Headers between a state and the block whose certificate makes it final. None, as a rule; one where the state's own block ends an epoch, because it names only later sets;
- * more when several heights become final at once.
+ * The maximum number of headers between a state and the block whose certificate finalises it.
+ * Usually there are none. There is one if the state's block ends an epoch, because that state names
+ * only later sets, and there are more if several heights are finalised together.
  */
 export const MAX_DESCENDANTS = 16
-/** Siblings on the way from the validator sets to the state root; the schema says how many there are. */
+/**
+ * An upper bound on the length of the Merkle branch from the validator sets to the state root. The
+ * state schema determines the exact length.
+ */
 const MAX_SETS_BRANCH = 16
 
 const Bytes32 = new ByteVectorType(32)
-/** The set of the next height, and those that are decided in advance. */
+/** A state holds the set of the next height plus the sets decided in advance. */
 const SETS = MAX_LOOKAHEAD_EPOCHS + 1
 
 /**
- * The validator sets of the coming epochs, each list once: `order[i]` is the place in `lists` of the set of `epoch` + i. Most epochs have the set of the one before, and a
- * light client pays by the byte.
+ * The validator sets of the coming epochs, without duplicates. `order[i]` is the index in `lists`
+ * of the set for `epoch + i`. Most epochs repeat the previous set, so this saves light clients
+ * bandwidth.
  */
 export const PackedSets = new ContainerType({
   epoch: new UintNumberType(4),
@@ -32,8 +38,12 @@ export const PackedSets = new ContainerType({
 export type PackedSets = ValueOf<typeof PackedSets>
 
 /**
- * `header` is the block whose state is shown, `descendants` the headers from its child to the certified block, ascending. `certificate` finalises the last of them, or `header`
- * itself. `branch` are the siblings of the validator sets up to `header.stateRoot`. `anchor`: where the authority has replaced the sets, the transaction by which it did.
+ * A proof that a state is final.
+ * - `header`: the block that produced the state.
+ * - `descendants`: the headers from its child up to the certified block, in ascending order.
+ * - `certificate`: finalises the last descendant, or `header` if there are none.
+ * - `branch`: the Merkle branch from the validator sets to `header.stateRoot`.
+ * - `anchor`: the recovery checkpoint transaction, if the authority replaced the sets.
  */
 export const StateHeader = new ContainerType({
   header: Header,
@@ -45,10 +55,13 @@ export const StateHeader = new ContainerType({
 })
 export type StateHeader = ValueOf<typeof StateHeader>
 
-/** The stored state header with the greatest height in (above, height]; if there is none, the lowest above `above`. */
+/**
+ * Requests the highest stored state header in (above, height] or, if there is none, the lowest one
+ * higher than `above`.
+ */
 export const StateHeaderRequest = new ContainerType({ above: new UintNumberType(4), height: new UintNumberType(4) })
 export type StateHeaderRequest = ValueOf<typeof StateHeaderRequest>
-/** None: nothing above `above` is known. */
+/** The list is empty if the peer has no header higher than `above`. */
 export const StateHeaderReply = new ContainerType({ headers: new ListCompositeType(StateHeader, 1) })
 
 export function packSets({ epoch, sets }: ValidatorSets): PackedSets {
@@ -63,7 +76,10 @@ export function packSets({ epoch, sets }: ValidatorSets): PackedSets {
   return { epoch, lists, order }
 }
 
-/** Null unless each list is used, in the order of first use: one value has one packing. */
+/**
+ * Returns null unless every list is used and the lists are in order of first use, which keeps the
+ * encoding canonical.
+ */
 export function unpackSets({ epoch, lists, order }: PackedSets): ValidatorSets | null {
   let used = 0
   for (const { list } of order) {

@@ -1,9 +1,12 @@
 /**
- * Which state headers a light client believes; the argument stands in docs/LIGHT.md.
+ * Decides which state headers a light client trusts. The security argument is in docs/LIGHT.md.
  *
- * Two questions, apart from each other. What does a header show by itself? A block, descendants, a certificate by a quorum of the set that this block's own state names for the
- * certified height. Anybody can invent all of that, keys included. So: does it link to what is trusted already? It does if the certified height's set is among the trusted
- * state's own sets, or if its signers hold at least a third of one of them: then an honest member of a real set has signed, and honest members sign nothing but the real chain.
+ * Verification has two independent steps. First, the header must be self-consistent: its
+ * certificate must be signed by a quorum of the set that its own state names for the certified
+ * height. An attacker can forge all of that with new keys, so the header must also link to a
+ * trusted state. It links if its signing set is one of the trusted sets, or if its signers hold at
+ * least a third of one of them. In both cases an honest member of a real set has signed, and honest
+ * members sign only the real chain.
  */
 import { equalBytes, hexOf } from '../bytes'
 import { decode } from '../codec'
@@ -27,11 +30,14 @@ import type { ValidatorSet, WorldState } from '../state/worldState'
 import { packSets, unpackSets } from './schema'
 import type { StateHeader } from './schema'
 
-/** What a light client has to know of its network; all of it stands in the genesis, whose hash is the network id. */
+/**
+ * The network parameters that a light client needs. They all come from the genesis, whose hash is
+ * the network id.
+ */
 export interface LightNetwork {
   networkId: Uint8Array
   epochLength: number
-  /** Whose anchors replace sets; null: nobody's. */
+  /** The key whose recovery checkpoints may replace validator sets, or null if there is none. */
   authority: Uint8Array | null
 }
 
@@ -40,37 +46,46 @@ export function lightNetwork(genesis: Genesis): LightNetwork {
   return { networkId: networkIdOf(genesis), epochLength, authority: isNobody(authority) ? null : authority }
 }
 
-/** A block that is believed to be final, and the validator sets that its state names. */
+/** A block that the light client trusts to be final, and the validator sets in its state. */
 export interface TrustedState {
   height: number
   hash: Uint8Array
   stateRoot: Uint8Array
-  /** Milliseconds since 1970, of the block. */
+  /** The block's timestamp in Unix milliseconds. */
   timestamp: number
-  /** By ascending epoch, no epoch left out. */
+  /** The sets of consecutive epochs, in ascending order. */
   sets: readonly ValidatorSet[]
 }
 
-/** Where to begin, besides genesis: a block that a person, a link or a build vouches for. Its hash covers the state root and so the sets. */
+/**
+ * A trusted checkpoint, which a user, a link or a build supplies as a starting point in place of
+ * genesis. The block hash covers the state root and therefore the validator sets.
+ */
 export interface Checkpoint {
   height: number
   hash: Uint8Array
 }
 
-/** A state header that holds together, apart from its signatures. */
+/** A state header that is self-consistent. Its signatures have not been verified yet. */
 export interface Inspected {
   header: StateHeader
   state: TrustedState
-  /** Set of the certified height, as the header's own state names it. */
+  /** The set of the certified height, according to the header's own state. */
   signedBy: ValidatorSet
   signers: readonly string[]
-  /** Sets by which the authority replaced those in force, and the height that it declared final. */
+  /**
+   * The recovery checkpoint, if any, with the height that the authority declared final and the
+   * replacement set.
+   */
   anchor: { height: number; set: ValidatorSet } | null
-  /** All of these must hold. */
+  /** The signatures that the caller must verify. */
   checks: SignatureCheck[]
 }
 
-/** Depth-first, through containers only: where the schema keeps the validator sets, whatever else it keeps around them. */
+/**
+ * Finds the path to a type within a schema by a depth-first search through containers, so that this
+ * file does not depend on the layout of the state.
+ */
 function pathTo(type: unknown, wanted: unknown): (string | number)[] | null {
   const { fields } = type as { fields?: Record<string, unknown> }
   for (const [name, field] of Object.entries(fields ?? {})) {
@@ -80,7 +95,7 @@ function pathTo(type: unknown, wanted: unknown): (string | number)[] | null {
   return null
 }
 
-/** Where the state keeps its validator sets. */
+/** The path of the validator sets within the state. */
 export const SETS_PATH: Path = pathTo(State, ValidatorSets) ?? []
 const SETS_GINDEX = (() => {
   const place = placeOf(State, SETS_PATH)
@@ -88,7 +103,10 @@ const SETS_GINDEX = (() => {
   return place.value.gindex
 })()
 
-/** Genesis needs no certificate: its hash is the network's name. */
+/**
+ * Returns the trusted state for genesis. It needs no certificate, because the genesis hash is the
+ * network id.
+ */
 export const genesisTrust = memo((genesis: Genesis): TrustedState => {
   const state = genesisState(genesis, new StateIndex())
   return { height: 0, hash: networkIdOf(genesis), stateRoot: state.root, timestamp: genesis.time, sets: state.sets }
@@ -105,9 +123,10 @@ const setsIn = memo((packed: StateHeader['validators']) => {
 })
 
 /**
- * @param state of `header`
- * @param certificate finalises `header`, or the last of `descendants`
- * @param anchor the transaction that replaced the sets, if one did since the header before
+ * @param state The state after `header`.
+ * @param certificate Finalises the last of `descendants`, or `header` if there are none.
+ * @param anchor The recovery checkpoint transaction, if one replaced the sets since the previous
+ *   state header.
  */
 export function makeStateHeader(
   header: Header,
@@ -125,7 +144,7 @@ export function makeStateHeader(
   }
 }
 
-/** Everything that a state header says by itself. */
+/** Checks that a state header is self-consistent and collects the signatures to verify. */
 export function inspectStateHeader(network: LightNetwork, header: StateHeader): Result<Inspected> {
   const blocks = [header.header, ...header.descendants]
   for (const [i, block] of blocks.entries()) {
@@ -189,27 +208,38 @@ const comparedWith = memo((a: ValidatorSet) =>
   memo((b: ValidatorSet) => a.weights.size === b.weights.size && [...a.weights].every(([key, weight]) => b.weights.get(key) === weight))
 )
 
-/** Are these the same members with the same weights? */
+/** Returns whether two sets have the same members and weights. */
 export const equalSets = (a: ValidatorSet, b: ValidatorSet): boolean => comparedWith(a)(b)
 
-/** Weight of those of `signers` that belong to `set`. */
+/** Returns the total weight of the signers that are members of `set`. */
 export function weightIn(set: ValidatorSet, signers: readonly string[]): number {
   return signers.reduce((sum, signer) => sum + (set.weights.get(signer) ?? 0), 0)
 }
 
-/** With liars below a third, at least one honest member is among a third. The leak (R12) goes on with no less, and has to be followed. */
+/**
+ * With Byzantine weight below a third, any third of the weight includes an honest member. The
+ * threshold cannot be higher, because a leak (R12) may continue with only a third and light clients
+ * must follow it.
+ */
 function holdsThird(weight: number, total: number): boolean {
   return 3 * weight >= total
 }
 
-/** Why a header is believed: its set was known, a third of a known set has signed, or the authority has named those who signed. */
+/**
+ * The reason a header is trusted: its set was already known, a third of a known set signed it, or
+ * the authority appointed its signers.
+ */
 export interface Link {
   kind: 'known-set' | 'third' | 'anchor'
   set: ValidatorSet
   weight: number
 }
 
-/** @returns how `next` links to `trusted`; `not-linked` when it is too far away, which is nobody's fault, or invented; `not-later` */
+/**
+ * Determines how `next` links to `trusted`. It fails with `not-later` if `next` is not higher, and
+ * with `different-set` if it contradicts a trusted set. `not-linked` means that it is either forged
+ * or just too far ahead, so that code does not prove misbehaviour.
+ */
 export function linkStateHeader(trusted: TrustedState, next: Inspected): Result<Link> {
   if (next.state.height <= trusted.height) return fail('not-later', `height ${next.state.height} is not above ${trusted.height}`)
   const known = setOf(trusted, next.signedBy.epoch)
@@ -217,7 +247,7 @@ export function linkStateHeader(trusted: TrustedState, next: Inspected): Result<
   const { anchor } = next
   if (anchor !== null && anchor.height >= trusted.height && holdsThird(weightIn(anchor.set, next.signers), anchor.set.total))
     return ok({ kind: 'anchor', set: anchor.set, weight: weightIn(anchor.set, next.signers) })
-  // A known set that is contradicted is no reason to look for a weaker link.
+  // A header that contradicts a known set must not fall back to the weaker one-third rule.
   if (known !== null) return fail('different-set', `the trusted state names another set for epoch ${known.epoch}`)
   for (const set of trusted.sets.toReversed()) {
     const weight = weightIn(set, next.signers)
@@ -226,7 +256,10 @@ export function linkStateHeader(trusted: TrustedState, next: Inspected): Result<
   return fail('not-linked', 'the signers hold no third of any set that is trusted')
 }
 
-/** Does everything at once, with a verifier that answers at once. @returns the state that is trusted now */
+/**
+ * Inspects a header, links it and verifies its signatures synchronously.
+ * @returns The new trusted state.
+ */
 export function verifyStateHeader(network: LightNetwork, trusted: TrustedState, header: StateHeader, verifier: SyncVerifier): Result<TrustedState> {
   const inspected = inspectStateHeader(network, header)
   if (!inspected.ok) return inspected
@@ -240,7 +273,10 @@ function badSignature({ checks }: Inspected, verifier: SyncVerifier): Failure | 
   return bad === -1 ? null : fail('bad-signature', `signature ${bad + 1} of ${checks.length}`)
 }
 
-/** A header for the block that is vouched for; its signatures are not even looked at, since the hash covers the state root. */
+/**
+ * Trusts a header that matches a trusted checkpoint. Signatures are not verified, because the block
+ * hash already covers the state root.
+ */
 export function trustCheckpoint(network: LightNetwork, checkpoint: Checkpoint, header: StateHeader): Result<TrustedState> {
   const inspected = inspectStateHeader(network, header)
   if (!inspected.ok) return inspected

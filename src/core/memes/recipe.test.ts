@@ -74,8 +74,8 @@ const codeOf = (content: MemeContent) => {
   return result.ok ? 'ok' : result.code
 }
 
-describe('D-04: a recipe', () => {
-  it('has one encoding: decode(encode(x)) = x, for every recipe', () => {
+describe('meme recipes', () => {
+  it('round-trips every valid recipe through encoding and decoding', () => {
     fc.assert(
       fc.property(recipes, recipe => {
         const bytes = encodeContent(drawn(recipe))
@@ -86,7 +86,7 @@ describe('D-04: a recipe', () => {
     )
   })
 
-  it('is some hundred bytes for a template with two lines, a sticker and a stroke', () => {
+  it('encodes a template with two text layers, a sticker and a stroke in 196 bytes', () => {
     const bytes = encodeContent(drawn(TYPICAL))
     expect(bytes.ok && bytes.value.length).toBe(196)
   })
@@ -112,25 +112,25 @@ describe('D-04: a recipe', () => {
     ['half a step', changed({ data: Uint8Array.of(1, 2, 3) }, 3)],
     ['a stroke that is turned', changed({ turn: 90 }, 3)],
     ['a layer that is too long', changed({ data: new Uint8Array(MAX_LAYER_BYTES + 2) }, 3)]
-  ])('F-37: is refused with %s', (_, recipe) => {
+  ])('rejects a recipe with %s', (_, recipe) => {
     expect(codeOf(drawn(recipe))).not.toBe('ok')
   })
 
-  it('D-03: cannot claim the format of another', () => {
+  it('rejects a format that does not match the layers, unless it is a remix', () => {
     expect(codeOf({ format: FORMAT_DRAWN, recipe: { ...TYPICAL, layers: [] } })).toBe('wrong-format')
     const bytes = encodeContent(drawn(TYPICAL))
     expect(bytes.ok && decodeContent(FORMAT_REMIX, bytes.value)).toMatchObject({ ok: true, value: { format: FORMAT_REMIX } })
     expect(bytes.ok && decodeContent(FORMAT_TEMPLATE, bytes.value)).toMatchObject({ ok: false, code: 'wrong-format' })
   })
 
-  it('is at most MAX_RECIPE_BYTES long', () => {
+  it('rejects a recipe larger than MAX_RECIPE_BYTES', () => {
     const long = { ...TYPICAL.layers[3]!, data: new Uint8Array(MAX_LAYER_BYTES).fill(1) }
     expect(codeOf(drawn({ ...TYPICAL, layers: [long, long, long, long] }))).toBe('recipe-too-large')
     expect(decodeContent(FORMAT_DRAWN, new Uint8Array(MAX_RECIPE_BYTES + 1))).toMatchObject({ ok: false, code: 'recipe-too-large' })
   })
 })
 
-describe('D-04: plain memes', () => {
+describe('text and ASCII memes', () => {
   it.each<[string, MemeContent, string]>([
     ['a text', { format: FORMAT_TEXT, text: 'gm, quorum ✓\nsee you at midnight' }, 'ok'],
     ['a text with a control character', { format: FORMAT_TEXT, text: 'a\u0007b' }, 'bad-text'],
@@ -146,8 +146,8 @@ describe('D-04: plain memes', () => {
   })
 })
 
-describe('F-37, TESTING "fuzz": the decoder', () => {
-  it('gives a value that encodes to the same bytes, or a typed failure, for any bytes of any format', () => {
+describe('decodeContent fuzzing', () => {
+  it('returns content that re-encodes to the same bytes, or a failure code, for any input', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 6 }), fc.uint8Array({ maxLength: 400 }), (format, bytes) => {
         const content = decodeContent(format, bytes)
@@ -158,7 +158,7 @@ describe('F-37, TESTING "fuzz": the decoder', () => {
     )
   })
 
-  it('survives every change of one byte of a real recipe', () => {
+  it('rejects or round-trips a valid recipe with a bit flipped in any byte', () => {
     const bytes = encodeContent(drawn(TYPICAL))
     if (!bytes.ok) throw new Error(bytes.code)
     for (let at = 0; at < bytes.value.length; at++)
@@ -171,9 +171,9 @@ describe('F-37, TESTING "fuzz": the decoder', () => {
   })
 })
 
-describe('F-37: of what people type', () => {
+describe('user-typed text', () => {
   it.each(Object.entries(TYPED_TEXT))(
-    '%s is kept letter by letter or refused, and what is left of it after tidying is admitted or nothing',
+    'preserves or rejects %s exactly as typed, and sanitises it to valid or blank text',
     (_, { verdict, make }) => {
       fc.assert(
         fc.property(fc.gen(), g => {

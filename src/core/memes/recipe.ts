@@ -1,8 +1,11 @@
 /**
- * What a meme is on the chain: not a picture but the recipe of one: a template, and layers of text, stickers and strokes on a grid of CANVAS units. Its id is the hash of these bytes, never
- * of pixels, for fonts differ. Integers only; nothing in it names an address or runs. A few hundred bytes as a rule, MAX_RECIPE_BYTES at most.
+ * Encodes and validates on-chain meme content. A picture is stored as a recipe: a template plus
+ * layers of text, stickers and strokes on a grid of `CANVAS` units. A meme's id is derived from
+ * these bytes rather than from pixels, because fonts differ between devices. A recipe uses only
+ * integer coordinates and contains no URLs or code. It typically takes a few hundred bytes, and at
+ * most `MAX_RECIPE_BYTES`.
  *
- * The plainest memes have no layers: formats `text` and `ascii` are characters and nothing else.
+ * The `text` and `ascii` formats contain only characters and have no layers.
  */
 import { fromUtf8, utf8 } from '../bytes'
 import { decode, encode } from '../codec'
@@ -14,57 +17,66 @@ import type { ValueOf } from '../ssz'
 import { textFault } from './text'
 import type { TextRule } from './text'
 
-/** As numbers of MEME_FORMATS (state/memes.ts). A remix is a picture that names its parent. */
+/** Format numbers, matching `MEME_FORMATS`. A remix is a picture that references a parent meme. */
 export const FORMAT_TEXT = 1
 export const FORMAT_ASCII = 2
 export const FORMAT_TEMPLATE = 3
 export const FORMAT_DRAWN = 4
 export const FORMAT_REMIX = 5
 
-/** Kinds of layers, as a recipe names them. */
+/** The layer kinds, as encoded in a recipe. */
 export const LAYER_TEXT = 1
 export const LAYER_STICKER = 2
 export const LAYER_STROKE = 3
 
-/** Width and height of the canvas, in units. Positions may lie outside: what sticks out is cut off. */
+/** The width and height of the canvas, in units. Layers may extend beyond it and are clipped. */
 export const CANVAS = 1000
-/** The canvas begins here, so that a centre may lie left of it and still be a natural number. */
+/**
+ * The offset added to coordinates, so that positions above or left of the canvas are still
+ * non-negative.
+ */
 export const ORIGIN = 500
-/** Colours of the page's palette: an index below this. */
+/** The number of colours in the page's palette. A colour is an index into it. */
 export const PALETTE_SIZE = 16
-/** Text looks: bold, outlined, typewriter, on a plate. */
+/** The number of text styles: bold, outlined, monospaced and on a plate. */
 export const TEXT_STYLES = 4
-/** Units of one step of a stroke: finer is not seen on a phone. */
+/** The resolution of a stroke, in canvas units. Finer detail is not visible on a phone. */
 export const STROKE_STEP = 4
-/** Sizes by kind of layer, in units: height of a letter, width of a sticker, width of a line. */
+/**
+ * The size range of each layer kind, in canvas units: letter height, sticker width or line width.
+ */
 export const LAYER_SIZES: Readonly<Record<number, readonly [least: number, most: number]>> = {
   [LAYER_TEXT]: [24, 400],
   [LAYER_STICKER]: [40, 1000],
   [LAYER_STROKE]: [4, 120]
 }
 
-/** One text of a picture: six lines still fit on a phone. */
+/** Limits for a text layer. Six lines still fit on a phone. */
 export const LAYER_TEXT_RULE: TextRule = { maxLength: 160, maxLines: 6 }
-/** A meme that is text alone, characters: a long post, with as many lines as the canvas shows legibly. */
+/** Limits for a text-only meme: a long post, with as many lines as the canvas can show legibly. */
 export const TEXT_RULE: TextRule = { maxLength: 1000, maxLines: 24 }
-/** Format `ascii`: a screen of an old terminal, half as wide, so that a phone shows it. */
+/** The grid of the `ascii` format: as tall as a classic terminal, but narrow enough for a phone. */
 export const ASCII_COLUMNS = 48
 export const ASCII_ROWS = 24
-/** A caption, characters: one breath, read aloud with the picture. */
+/** Limits for a caption, which is short enough to be read aloud with the picture. */
 export const CAPTION_RULE: TextRule = { maxLength: 280, maxLines: 4 }
-/** A tag, characters: one word or a few. */
+/** Limits for a tag, which is one word or a short phrase. */
 export const TAG_RULE: TextRule = { maxLength: 24, maxLines: 1 }
 
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)
 
 /**
- * `x`, `y`: centre (of a stroke: its first point) plus ORIGIN. `turn`: degrees clockwise. `style`: text look, or number of the sticker. `data`: UTF-8 of a text; of a stroke pairs of signed
- * bytes, steps of STROKE_STEP to the next point; of a sticker nothing.
+ * One layer of a picture.
+ * - `x`, `y`: the centre (for a stroke, its first point) plus `ORIGIN`.
+ * - `turn`: the rotation in degrees, clockwise.
+ * - `style`: the text style or the sticker number.
+ * - `data`: UTF-8 for text, and empty for a sticker. For a stroke, pairs of signed bytes that give
+ *   the offset to the next point in multiples of `STROKE_STEP`.
  */
 const Layer = new ContainerType({ kind: U8, x: U16, y: U16, size: U16, turn: U16, colour: U8, style: U8, data: new ByteListType(MAX_LAYER_BYTES) })
 
-/** Layers from the bottom up. `template` 0: the plain colour `ground` alone. */
+/** Layers are ordered bottom to top. Template 0 is a plain background in the colour `ground`. */
 const Recipe = new ContainerType({ version: U8, template: U8, ground: U8, layers: new ListCompositeType(Layer, MAX_LAYERS) })
 
 export type Layer = ValueOf<typeof Layer>
@@ -74,17 +86,23 @@ export type MemeContent =
   | { format: typeof FORMAT_TEXT | typeof FORMAT_ASCII; text: string }
   | { format: typeof FORMAT_TEMPLATE | typeof FORMAT_DRAWN | typeof FORMAT_REMIX; recipe: Recipe }
 
-/** Of the format of recipes: content of another one is refused. */
+/** The version of the recipe encoding. Recipes of any other version are rejected. */
 const RECIPE_VERSION = 1
-/** Numbers of templates and stickers fit one byte; a page that does not know one draws a placeholder. */
+/**
+ * Template and sticker numbers fit in one byte. A page draws a placeholder for a number that it
+ * does not know.
+ */
 const MAX_TEMPLATE = 255
 const MAX_STICKER = 255
 
-/** Which of the two formats a recipe is: nobody chooses it, for it counts in the quality. */
+/**
+ * Derives a recipe's format from its layers. The author cannot choose the format because it affects
+ * the meme's quality score.
+ */
 export const formatOf = (recipe: Recipe): typeof FORMAT_TEMPLATE | typeof FORMAT_DRAWN =>
   recipe.layers.some(({ kind }) => kind === LAYER_STROKE) ? FORMAT_DRAWN : FORMAT_TEMPLATE
 
-/** What a remix is made with does not matter: it has points of its own. */
+/** A remix may contain any layers, because the remix format has its own quality points. */
 const mayBe = (format: number, recipe: Recipe): boolean => format === FORMAT_REMIX || format === formatOf(recipe)
 
 const isNatural = (value: number): boolean => Number.isInteger(value) && value >= 0
@@ -110,7 +128,7 @@ function layerFault({ kind, x, y, size, turn, colour, style, data }: Layer): Fai
   }
 }
 
-/** @returns the first thing that is wrong with it, or null */
+/** Returns the first validation failure, or null if the recipe is valid. */
 function recipeFault({ version, ground, template, layers }: Recipe): Failure | null {
   if (version !== RECIPE_VERSION) return fail('unknown-version', `version ${version}`)
   if (!isNatural(ground) || ground >= PALETTE_SIZE) return fail('bad-recipe', `ground ${ground}`)
@@ -133,7 +151,7 @@ function asciiFault(text: string): Failure | null {
 
 const plainFault = (format: number, text: string): Failure | null => (format === FORMAT_ASCII ? asciiFault(text) : textFault(text, TEXT_RULE))
 
-/** @returns canonical bytes, or what is wrong with the content */
+/** Validates meme content and returns its canonical encoding. */
 export function encodeContent(content: MemeContent): Result<Uint8Array> {
   const drawn = 'recipe' in content
   const fault = drawn ? recipeFault(content.recipe) : plainFault(content.format, content.text)
@@ -143,7 +161,10 @@ export function encodeContent(content: MemeContent): Result<Uint8Array> {
   return bytes.length > MAX_RECIPE_BYTES ? fail('recipe-too-large', `${bytes.length} bytes, ${MAX_RECIPE_BYTES} allowed`) : ok(bytes)
 }
 
-/** Strict: each content has one encoding, and what `encodeContent` would refuse is refused here. Never throws. */
+/**
+ * Decodes meme content. Accepts only the canonical encoding of content that `encodeContent`
+ * accepts, and never throws.
+ */
 export function decodeContent(format: number, bytes: Uint8Array): Result<MemeContent> {
   if (bytes.length > MAX_RECIPE_BYTES) return fail('recipe-too-large', `${bytes.length} bytes, ${MAX_RECIPE_BYTES} allowed`)
   switch (format) {

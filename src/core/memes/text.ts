@@ -1,16 +1,23 @@
 /**
- * Text inside a meme: what somebody else will see on their screen. The rule is a fixed list of code points and not a Unicode category: it decides about validity, and two browsers may
- * know different versions of Unicode.
+ * Validates and sanitises meme text, which is displayed to other users. The rules use fixed code
+ * point ranges instead of Unicode categories because they affect transaction validity, and browsers
+ * may implement different Unicode versions.
  */
 import { fail } from '../result'
 import type { Failure } from '../result'
 
-/** Marks above and below one letter: real writing needs up to four, towers of them cover what is around. */
+/**
+ * The maximum number of combining marks on one letter. Real writing systems need up to four, and
+ * taller stacks obscure nearby content.
+ */
 const MAX_MARKS = 4
 
 type Range = readonly [first: number, last: number]
 
-/** Controls, direction overrides, what is invisible, private use, and what is no character. Joiners stay (U+200C, U+200D): Persian and emoji need them. */
+/**
+ * Control characters, direction overrides, invisible characters, private-use characters and
+ * non-characters. U+200C and U+200D are allowed because Persian and emoji need them.
+ */
 const FORBIDDEN: readonly Range[] = [
   [0x00, 0x09],
   [0x0b, 0x1f],
@@ -34,7 +41,7 @@ const FORBIDDEN: readonly Range[] = [
   [0xfffe, 0xffff],
   [0xe0000, 0x10ffff]
 ]
-/** Marks that are drawn onto the letter before them. */
+/** Marks that are drawn on top of the preceding letter. */
 const MARKS: readonly Range[] = [
   [0x300, 0x36f],
   [0x483, 0x489],
@@ -43,7 +50,7 @@ const MARKS: readonly Range[] = [
   [0x20d0, 0x20ff],
   [0xfe20, 0xfe2f]
 ]
-/** Blank in every font; a text of these alone shows nothing. */
+/** Characters that are blank in every font. Text that contains only these is invisible. */
 const BLANK: readonly Range[] = [
   [0x0a, 0x0a],
   [0x20, 0x20],
@@ -60,13 +67,13 @@ const BLANK: readonly Range[] = [
 const within = (ranges: readonly Range[], point: number): boolean => ranges.some(([first, last]) => point >= first && point <= last)
 
 export interface TextRule {
-  /** Code points. */
+  /** The maximum length in code points. */
   readonly maxLength: number
-  /** 1: no line break. */
+  /** The maximum number of lines. A value of 1 forbids line breaks. */
   readonly maxLines: number
 }
 
-/** @returns why this text cannot be shown to others, or null */
+/** Returns the reason why the text cannot be displayed to other users, or null if it is valid. */
 export function textFault(text: string, { maxLength, maxLines }: TextRule): Failure | null {
   let length = 0
   let lines = 1
@@ -84,7 +91,10 @@ export function textFault(text: string, { maxLength, maxLines }: TextRule): Fail
   return visible ? null : fail('empty-text', 'nothing to see')
 }
 
-/** What a person has typed, as near to it as the rule allows; may be empty. */
+/**
+ * Normalises user input, removes forbidden characters and truncates it to the limits. The result
+ * may be empty.
+ */
 export function tidyText(text: string, { maxLength, maxLines }: TextRule): string {
   let tidy = ''
   let length = 0

@@ -1,4 +1,8 @@
-/** The same as scan.ts by vector instructions, for threads that read plots all day: three times as fast, and some kilobytes that no other part of a page needs. */
+/**
+ * A SIMD version of the scan in scan.ts, for threads that read plots continuously. It is three
+ * times as fast, and is a separate module because the rest of the app does not need its few
+ * kilobytes of code.
+ */
 import { HASH_BYTES } from '../crypto/hash'
 import { instantiate } from '../wasm/instance'
 import { lookThrough } from './scan'
@@ -23,7 +27,7 @@ function inVectors(): FirstWords {
   }
 }
 
-/** Undefined where the browser has no vectors. */
+/** Set on first use. `scorer` is undefined if the browser has no SIMD support. */
 let words: { by: FirstWords | undefined } | undefined
 
 function fastest(): FirstWords | undefined {

@@ -22,8 +22,8 @@ const owner = taggedHash('test-key', u32le(1))
 const seed = taggedHash('test-plot', u32le(0))
 const NEW = { schemaVersion: RULES_VERSION }
 
-describe('a page', () => {
-  it('is the same alone and among others, and bound to owner, seed and number', () => {
+describe('plot pages', () => {
+  it('computes the same page alone and in a batch, and binds it to the owner, seed and page number', () => {
     const pages = plotPages(owner, seed, 3, 5)
     for (const number of [0, 1, 2, 3, 4]) expect(plotPage(owner, seed, 3 + number)).toEqual(pages.slice(256 * number, 256 * (number + 1)))
     expect(new Set([plotPage(owner, seed, 0), plotPage(seed, owner, 0), plotPage(owner, owner, 0), plotPage(owner, seed, 1)].map(toHex)).size).toBe(4)
@@ -31,10 +31,10 @@ describe('a page', () => {
   })
 })
 
-describe('a plot of pages', () => {
+describe('a plot made of pages', () => {
   const plot = createPlot(owner, seed, 256, PAGE_FUNCTION)
 
-  it('answers with the best leaf of the column that is asked for, and its page leads to the root', () => {
+  it('proves the best leaf of the challenged column with a page whose path leads to the root', () => {
     expect(plotRoot(owner, seed, 256, PAGE_FUNCTION)).toEqual(plot.root)
     const columns = new Set()
     fc.assert(
@@ -54,7 +54,7 @@ describe('a plot of pages', () => {
   })
 })
 
-describe('a network that asks for pages', () => {
+describe('a network that requires plots made of pages', () => {
   const network = createSpaceNetwork([256, 512], NEW)
   const parent = grow(network, 2)
   const { header } = makeBlock(network, parent)
@@ -62,7 +62,7 @@ describe('a network that asks for pages', () => {
   const check = change =>
     network.rules.familyOf(parent.state).checkTurn(parent.state, { ...header, claim: encode(SpaceClaim, { ...claim, ...change }) })?.code ?? 'ok'
 
-  it('takes a right proof and names what is wrong with another', () => {
+  it('accepts a valid proof and returns a specific code for each kind of invalid proof', () => {
     expect(parent.state.plots().map(({ leafFunction }) => leafFunction)).toEqual([PAGE_FUNCTION, PAGE_FUNCTION])
     expect(check({})).toBe('ok')
     expect(check({ leaf: claim.leaf ^ 1 }), 'another leaf of the page').toBe('wrong-column')
@@ -73,7 +73,7 @@ describe('a network that asks for pages', () => {
     expect(check({ leaf: 1 << 20 })).toBe('wrong-leaf')
   })
 
-  it('does not take an answer to the question of another block', () => {
+  it('rejects a proof made for the challenge of another block', () => {
     const codes = new Set()
     for (let on = parent, i = 0; i < 20; i++) {
       on = grow(network, 1, on)
@@ -81,11 +81,14 @@ describe('a network that asks for pages', () => {
       const late = { ...header, height: height + 1, timestamp: timestamp + config.blockIntervalMs + header.rank * config.slotMs }
       codes.add(network.rules.familyOf(on.state).checkTurn(on.state, late)?.code)
     }
-    // One time in eight it is asked for the same column.
+    // One challenge in eight selects the same column, and the proof then fails on its score.
     expect([...codes].sort()).toEqual(['wrong-column', 'wrong-score'])
   })
 
-  /** Wins of each owner over so many challenges; the lowest score of all plots makes the block. */
+  /**
+   * Counts each owner's wins over the given number of challenges. The lowest score among all plots
+   * wins.
+   */
   const winsOf = (owners, challenges) => {
     const trees = owners.map((sizes, i) =>
       sizes.map((leaves, number) => createPlot(signerAt(i).publicKey, taggedHash('test-plot', u32le(number)), leaves, PAGE_FUNCTION))
@@ -103,17 +106,17 @@ describe('a network that asks for pages', () => {
     return wins.reduce((chi, won, i) => chi + (won - (all * shares[i]!) / sum) ** 2 / ((all * shares[i]!) / sum), 0)
   }
 
-  it('shares 2,000 blocks as the space is shared, 1 : 2 : 4 : 8', { tags: 'slow' }, () => {
-    // Three degrees of freedom: exceeded with probability 0.001.
+  it('distributes 2,000 blocks in proportion to space of 1 : 2 : 4 : 8', { tags: 'slow' }, () => {
+    // With three degrees of freedom, this threshold is exceeded with probability 0.001.
     expect(chiSquare(winsOf([[64], [128], [256], [512]], 2000), [1, 2, 4, 8])).toBeLessThan(16.27)
   })
 
-  it('lets ten small plots win as often as one that is as large as all of them', { tags: 'slow' }, () => {
+  it('lets ten small plots win as often as one plot of the same total size', { tags: 'slow' }, () => {
     const small = [...Array.from({ length: 6 }, () => 64), ...Array.from({ length: 4 }, () => 32)]
     expect(chiSquare(winsOf([small, [512]], 2000), [1, 1])).toBeLessThan(10.83)
   })
 
-  it('takes no new plot of cheap leaves, and an older network none of pages', () => {
+  it('registers a plot only if its leaf function and size are valid for the rules version', () => {
     const codeOf = (rules, leafFunction, leaves = 256) => {
       const { networkId, genesis, tree } = createSpaceNetwork([0], { schemaVersion: rules })
       const signer = signerAt(0)
@@ -126,7 +129,7 @@ describe('a network that asks for pages', () => {
     expect(codeOf(PAGE_RULES, LEAF_FUNCTION)).toBe('bad-plot')
     expect(codeOf(PAGE_RULES - 1, LEAF_FUNCTION)).toBe('ok')
     expect(codeOf(PAGE_RULES - 1, PAGE_FUNCTION)).toBe('bad-plot')
-    // 64 MiB, and where claims count for nothing 512.
+    // The maximum plot size is 64 MiB, or 512 MiB under the rules that count only proved space.
     const sizes = [21, 22, 24, 25].map(power => [PAGE_RULES, SHARE_RULES].map(rules => codeOf(rules, PAGE_FUNCTION, 2 ** power)))
     expect(sizes).toEqual([
       ['ok', 'ok'],
@@ -136,7 +139,7 @@ describe('a network that asks for pages', () => {
     ])
   })
 
-  it('goes on counting the plots that an older one has brought, by the same eighth', () => {
+  it('still accepts existing plots of basic leaves and challenges one column of them', () => {
     const plots = [0, 1].map(i => plotOf(signerAt(i).publicKey, i, 64))
     const old = createSpaceNetwork([0, 0], { ...NEW, plots })
     const { final } = old.tree

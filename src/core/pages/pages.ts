@@ -1,8 +1,10 @@
 /**
- * Leaves of the second kind, which are cheaper to keep than to compute again. Eight leaves of the first kind are a page; it is stirred by scrypt's ROMix, whose table of 128 KiB has to
- * be filled for every page. What comes out is eight new leaves, and nobody gets one of them without the others.
+ * Computes the pages of a plot (`PAGE_FUNCTION`), which are cheaper to store than to recompute. A
+ * page starts as eight basic leaves and is mixed by scrypt's ROMix, which must fill a 128 KiB table
+ * for every page. The result is eight new leaves, none of which can be computed without the others.
  *
- * The page is taken as it leaves the table. scrypt would hash it once more, and whoever kept that short hash instead of the page could make the rest from it.
+ * The page is the raw ROMix output. It omits scrypt's final hash, because a miner could otherwise
+ * store a short intermediate hash and derive the page from it.
  */
 import { concat } from '../bytes'
 import { GenerationMap } from '../crypto/generationMap'
@@ -12,19 +14,27 @@ import { createRomix } from './romix'
 import type { Romix } from './romix'
 
 /**
- * Rows of the table. Time to make a plot and to check a proof grow with it alike: a page takes a tenth of a millisecond among others, and twice that alone, which every node of the room spends
- * on every block.
+ * The number of rows in the ROMix table. Both plotting time and verification time grow with it. A
+ * page takes 0.1 ms in a batch and 0.2 ms alone, and every node in the room pays the latter for
+ * every block.
  */
 export const PAGE_COST = 512
-/** Pages that were checked, and those of small plots, 4 MiB: a block is looked at several times, small plots answer again and again, and a hundred agents show up to forty pages each. */
+/**
+ * Maximum cached pages (4 MiB), from verified proofs and from small plots. A block is verified
+ * several times, small plots answer challenges repeatedly, and a hundred agents can each submit up
+ * to forty pages.
+ */
 const KEPT_PAGES = 16_384
-/** Pages of a plot that count as small: those of a full room fit together. */
+/**
+ * Plots with at most this many pages are cached whole. The small plots of a full room fit in the
+ * cache together.
+ */
 const SMALL_PAGES = 128
 
 let alone: Romix | undefined
 let together: Romix | undefined
 
-/** Browsers without vectors stir one page after another. */
+/** Mixes four pages at a time with SIMD, or one at a time in browsers without it. */
 function besidesOthers(): Romix {
   try {
     return createRomix(4, PAGE_COST)
@@ -36,7 +46,7 @@ function besidesOthers(): Romix {
 const kept = new GenerationMap<string, Uint8Array>(KEPT_PAGES)
 const nameOf = (owner: Uint8Array, seed: Uint8Array): string => String.fromCharCode(...owner, ...seed)
 
-/** One page. It is shared: never write to it. */
+/** Returns one page. The array is shared with the cache and must not be modified. */
 export function plotPage(owner: Uint8Array, seed: Uint8Array, page: number): Uint8Array {
   const name = `${nameOf(owner, seed)}${page}`
   let known = kept.get(name)
@@ -48,14 +58,17 @@ export function plotPage(owner: Uint8Array, seed: Uint8Array, page: number): Uin
   return known
 }
 
-/** Neighbouring pages, one after another. */
+/** Returns `count` consecutive pages starting at page `first`, concatenated. */
 export function plotPages(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Uint8Array {
   const pages = leavesFrom(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES)
   ;(together ??= besidesOthers())(pages, PAGE_COST)
   return pages
 }
 
-/** All pages of a plot. A small one is made for its root, for its proofs, and page by page for its own shares: it is stirred once. */
+/**
+ * Returns all pages of a plot. A small plot is cached, so that its root, its proofs and its shares
+ * all reuse one computation.
+ */
 export function wholePlot(owner: Uint8Array, seed: Uint8Array, count: number): Uint8Array {
   const plot = nameOf(owner, seed)
   const names = Array.from({ length: count <= SMALL_PAGES ? count : 0 }, (_, page) => `${plot}${page}`)

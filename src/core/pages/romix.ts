@@ -1,21 +1,24 @@
-/** Pages are stirred in WebAssembly: one at a time, or four at once where the browser has vectors. */
+/**
+ * Runs scrypt's ROMix on plot pages in WebAssembly, either one page at a time or four in parallel
+ * with SIMD.
+ */
 import { instantiate } from '../wasm/instance'
 import { PAGE_WORDS, romixModule } from './romixCode'
 
-/** Eight leaves: the block of scrypt with r = 2. */
+/** Size of a page, which is eight leaves and equals one scrypt block with r = 2. */
 export const PAGE_BYTES = 4 * PAGE_WORDS
 
 /**
- * Stirs pages in place.
- * @param pages whole pages, one after another, at a multiple of four bytes of their buffer
- * @param cost rows of the table
+ * Mixes pages in place.
+ * @param pages whole pages, concatenated and four-byte aligned in their buffer
+ * @param cost the number of rows in the ROMix table
  */
 export type Romix = (pages: Uint8Array, cost: number) => void
 
 /**
- * @param lanes how many pages are stirred side by side
- * @param maxCost the largest `cost`
- * @throws where the browser has no vectors and four are asked for
+ * @param lanes the number of pages to mix in parallel
+ * @param maxCost the largest `cost` that will be passed
+ * @throws if `lanes` is 4 and the browser has no SIMD support
  */
 export function createRomix(lanes: 1 | 4, maxCost: number): Romix {
   const { memory, run } = instantiate(romixModule(lanes, maxCost))

@@ -1,18 +1,23 @@
 /**
- * scrypt's ROMix with r = 2 (RFC 7914, sections 3 to 5) as WebAssembly: either one page after another, which every browser runs, or four side by side, a page in each lane of a vector.
- * A page has 64 words; with four pages each word is a vector, and all else is the same. The table begins behind the page, which is stirred in place.
+ * Generates WebAssembly code for scrypt's ROMix with r = 2 (RFC 7914, sections 3 to 5). The scalar
+ * variant mixes one page and runs in every browser. The SIMD variant mixes four pages, one per
+ * vector lane. A page has 64 words; in the SIMD variant each word is a vector, and the code is
+ * otherwise the same. The page is mixed in place, and the table follows it in memory.
  */
 import { ADD, AND, assemble, call, constant, get, I32, MULTIPLY, repeat, set, tee, V128, vector } from '../wasm/assembler'
 import type { Code } from '../wasm/assembler'
 
-/** Of a page. */
+/** The number of 32-bit words in a page. */
 export const PAGE_WORDS = 64
-/** Of one step of Salsa20: a page has four such chunks. */
+/** The number of words in one Salsa20 block. A page has four such chunks. */
 const CHUNK_WORDS = 16
 const CHUNKS = PAGE_WORDS / CHUNK_WORDS
 const WASM_PAGE_BYTES = 65_536
 
-/** The quarter rounds of a double round of Salsa20 (RFC 7914, section 3): each line is `x[a] ^= rotate(x[b] + x[c], bits)`. */
+/**
+ * The steps of one Salsa20 double round (RFC 7914, section 3). Each entry means `x[a] ^=
+ * rotate(x[b] + x[c], bits)`.
+ */
 export const STEPS: readonly (readonly [a: number, b: number, c: number, bits: number])[] = [
   [4, 0, 12, 7],
   [8, 4, 0, 9],
@@ -47,10 +52,10 @@ export const STEPS: readonly (readonly [a: number, b: number, c: number, bits: n
   [14, 13, 12, 13],
   [15, 14, 13, 18]
 ]
-/** Of the eight rounds that scrypt has. */
+/** Scrypt uses Salsa20/8, which has four double rounds. */
 export const DOUBLE_ROUNDS = 4
 
-/** What differs between one page and four. */
+/** The word size and instructions that differ between the scalar and SIMD variants. */
 interface Word {
   bytes: number
   type: number
@@ -58,7 +63,7 @@ interface Word {
   store: (offset: number) => Code
   add: Code
   xor: Code
-  /** Turns the value in a local. */
+  /** Pushes the value of a local, rotated left by `bits`. */
   rotate: (local: number, bits: number) => Code
 }
 
@@ -87,7 +92,10 @@ const VECTOR: Word = {
   rotate: (local, bits) => [...[...get(local), ...constant(bits), ...vector(171)], ...[...get(local), ...constant(32 - bits), ...vector(173)], ...vector(80)]
 }
 
-/** BlockMix (RFC 7914, section 4): `(from, to)`. Of the four chunks the first and third come first in the result. */
+/**
+ * Generates BlockMix (RFC 7914, section 4) as a function `(from, to)`. The output starts with the
+ * first and third of the four chunks.
+ */
 function blockMix({ bytes, type, load, store, add, xor, rotate }: Word): { parameters: number; locals: [number, number][]; body: Code } {
   const [from, to, round, first] = [0, 1, 2, 3]
   const turned = first + CHUNK_WORDS
@@ -100,7 +108,7 @@ function blockMix({ bytes, type, load, store, add, xor, rotate }: Word): { param
   const body = Array.from({ length: CHUNKS }, (_, chunk) => {
     const target = chunk % 2 === 0 ? chunk / 2 : (CHUNKS + chunk - 1) / 2
     return [
-      // The sum with what went in is Salsa20's last step: it waits where the result will be.
+      // Salsa20 ends by adding its input, so store the input at the output address until then.
       ...words.flatMap(word => [
         ...get(to),
         ...get(from),
@@ -128,16 +136,22 @@ function blockMix({ bytes, type, load, store, add, xor, rotate }: Word): { param
   }
 }
 
-/** Words that one turn of the loop below takes: their places are then part of the instructions. */
+/**
+ * The number of words per iteration of the unrolled loop below. Unrolling turns their offsets into
+ * instruction immediates.
+ */
 const WORDS_AT_ONCE = 8
 
-/** The row that each page asks for is another one: `(page, cost, out)` writes the page with the rows of its choice mixed in. */
+/**
+ * Generates a function `(page, cost, out)` that XORs the page with the table row it selects and
+ * writes the result to `out`. Each lane selects its own row.
+ */
 function pick(word: Word): { parameters: number; locals: [number, number][]; body: Code } {
   const [page, cost, out, at, rows] = [0, 1, 2, 3, 4]
   const lanes = word.bytes / 4
   const rowBytes = PAGE_WORDS * word.bytes
   const step = WORDS_AT_ONCE * word.bytes
-  // Integerify: the first word of the last chunk.
+  // Scrypt's Integerify selects the row by the first word of the last chunk.
   const choice = (PAGE_WORDS - CHUNK_WORDS) * word.bytes
   const chosen = Array.from({ length: lanes }, (_, lane) => [
     ...[...get(page), 0x28, 2, ...offsetOf(choice + 4 * lane), ...get(cost), ...constant(1), 0x6b, ...AND],
@@ -148,7 +162,7 @@ function pick(word: Word): { parameters: number; locals: [number, number][]; bod
     ...(lanes === 1 ? [...get(rows), ...word.load(offset)] : gather(rows, offset)),
     ...[...word.xor, ...word.store(offset)]
   ]
-  // All addresses go on together.
+  // Advance all addresses by the same step.
   const further = [page, out, ...Array.from({ length: lanes }, (_, lane) => rows + lane)].flatMap(local => [
     ...get(local),
     ...constant(step),
@@ -159,37 +173,49 @@ function pick(word: Word): { parameters: number; locals: [number, number][]; bod
   return { parameters: 3, locals: [[1 + lanes, I32]], body: [...chosen, ...repeat(at, step, constant(rowBytes), [...words, ...further])] }
 }
 
-/** A word of each of four rows, whose addresses are in locals from `rows` on. */
+/**
+ * Loads one word from each of four rows into a vector. The row addresses are in consecutive locals
+ * starting at `rows`.
+ */
 function gather(rows: number, offset: number): Code {
-  // The vector that a lane goes into is asked for after its address.
+  // A lane load takes its address below the vector on the stack, so push all addresses first, in
+  // reverse order.
   const [a, b, c, d] = [0, 1, 2, 3].map(lane => get(rows + lane)) as [Code, Code, Code, Code]
   const into = (lane: number): Code => vector(86, 2, ...offsetOf(offset), lane)
   return [...d, ...c, ...b, ...a, ...vector(92, 2, ...offsetOf(offset)), ...into(1), ...into(2), ...into(3)]
 }
 
-/** `run(cost)`: stirs the page at address 0 with a table of so many rows, a power of two. */
+/**
+ * Generates `run(cost)`, which mixes the page at address 0 using a table of `cost` rows. `cost`
+ * must be a power of two.
+ */
 function stir(word: Word): { parameters: number; locals: [number, number][]; body: Code } {
   const [cost, step, row] = [0, 1, 2]
   const rowBytes = PAGE_WORDS * word.bytes
   const table = constant(rowBytes)
-  /** Behind the table. */
+  /** The address of the spare row after the table. */
   const spare: Code = [...get(cost), ...constant(1), ...ADD, ...table, ...MULTIPLY]
   const rowAt: Code = [...get(step), ...table, ...MULTIPLY]
   return {
     parameters: 1,
     locals: [[2, I32]],
     body: [
-      // Row i of the table is the page after i steps: each step reads one and writes the next.
+      // Fill the table. Row i is the page after i BlockMix steps, so each step reads one row and
+      // writes the next.
       ...repeat(row, word.bytes, table, [...get(row), ...get(row), ...word.load(0), ...word.store(rowBytes)]),
       ...repeat(step, 1, get(cost), [...rowAt, ...table, ...ADD, ...rowAt, ...constant(2 * rowBytes), ...ADD, ...call(0)]),
-      // The last one went behind the table and is the page that goes on.
+      // The last step wrote to the spare row. Copy that row back as the page for the second phase.
       ...repeat(row, word.bytes, table, [...get(row), ...spare, ...get(row), ...ADD, ...word.load(0), ...word.store(0)]),
       ...repeat(step, 1, get(cost), [...constant(0), ...get(cost), ...spare, ...call(1), ...spare, ...constant(0), ...call(0)])
     ]
   }
 }
 
-/** Bytes of the module. @param lanes pages side by side. @param cost the largest that `run` will be asked for */
+/**
+ * Returns the binary WebAssembly module.
+ * @param lanes the number of pages to mix in parallel
+ * @param cost the largest cost that will be passed to `run`
+ */
 export function romixModule(lanes: 1 | 4, cost: number): Uint8Array {
   const word = lanes === 1 ? SCALAR : VECTOR
   const bytes = (cost + 2) * PAGE_WORDS * word.bytes

@@ -8,7 +8,7 @@ import { isShare, scoreOf } from './question'
 
 const leafAt = (leaves, i) => leaves.subarray(32 * i, 32 * i + 32)
 const owner = taggedHash('test-key', u32le(1))
-/** The leaves of a plot, again and again: only `lowest` ones differ. */
+/** Repeats the same 64 leaves up to `count`, except at the indices that `changes` overrides. */
 function run(count, changes = {}) {
   const leaves = new Uint8Array(32 * count)
   const few = Array.from({ length: 64 }, (_, i) => plotLeaf(owner, owner, i))
@@ -26,8 +26,8 @@ const slowly = (challenge, leaves) => {
 
 afterEach(() => void vi.unstubAllGlobals())
 
-describe.each(['with vectors', 'without'])('a run of leaves %s', how => {
-  /** A copy of the module, which finds out what the browser knows. */
+describe.each(['with vectors', 'without'])('scanning leaves %s', how => {
+  /** Loads a fresh copy of the module, so that it detects SIMD support again. */
   const fresh = async () => {
     vi.resetModules()
     if (how === 'without')
@@ -39,8 +39,8 @@ describe.each(['with vectors', 'without'])('a run of leaves %s', how => {
     return (await import('./fastScan')).lookFast
   }
 
-  it('has the score that hashing each pair finds', async () => {
-    // The library below hashes by WebAssembly, too, and has to be there first.
+  it('finds the same best score as hashing each leaf separately', async () => {
+    // The SHA-256 library also uses WebAssembly, so it must be loaded before the stub is installed.
     const lookThrough = await fresh()
     for (const count of [1, 2, 3, 4, 5, 64, 999]) {
       const challenge = taggedHash('test-challenge', u32le(count))
@@ -49,7 +49,7 @@ describe.each(['with vectors', 'without'])('a run of leaves %s', how => {
     }
   })
 
-  it('says nothing of scores that are not below the one that is known', async () => {
+  it('reports a best leaf only if its score is below the given bound', async () => {
     const lookThrough = await fresh()
     const challenge = taggedHash('test-challenge', u32le(0))
     const leaves = run(64)
@@ -60,7 +60,7 @@ describe.each(['with vectors', 'without'])('a run of leaves %s', how => {
     expect(lookThrough(challenge, leaves, above).best).toEqual(best)
   })
 
-  it('finds the leaves that show space, as many as can be shown, whatever else is known', async () => {
+  it('finds shares up to the limit, regardless of the bound on the best score', async () => {
     const lookThrough = await fresh()
     for (const difficulty of [256, 300, 2560, 25_600]) {
       const challenge = taggedHash('test-challenge', u32le(difficulty))
@@ -75,10 +75,10 @@ describe.each(['with vectors', 'without'])('a run of leaves %s', how => {
   })
 })
 
-it('finds the best leaf behind the first reading, too', async () => {
+it('finds the best leaf when it comes after the first batch', async () => {
   const { lookFast: lookThrough } = await import('./fastScan')
   const challenge = taggedHash('test-challenge', u32le(7))
-  // Lower than all 64 that are repeated.
+  // Find a leaf that scores lower than all 64 repeated leaves.
   let winner = 0
   const bound = slowly(challenge, run(64)).score
   while (Buffer.compare(scoreOf(challenge, plotLeaf(owner, challenge, winner)), bound) >= 0) winner++

@@ -1,37 +1,45 @@
-/** Looks through a run of leaves for a challenge: what a miner does all day. */
+/**
+ * Scans a range of leaves for the best answer to a challenge and for shares. This is a miner's
+ * inner loop.
+ */
 import { hashInto } from '@chainsafe/as-sha256'
 import { compareBytes, concat } from '../bytes'
 import { HASH_BYTES, sha256 } from '../crypto/hash'
 import { MAX_SHARES } from '../limits'
 import { firstWordOfShares, isShare } from './question'
 
-/** What a run has to say. */
 export interface Looked {
-  /** The lowest score; null: none is below what was known. */
+  /** The leaf with the lowest score, or null if no score is below the given bound. */
   best: Scored | null
-  /** Places of the first leaves that show how much space there is (question.ts), ascending: no more than somebody can show. */
+  /**
+   * Indices of the first leaves that qualify as shares (see challenge.ts), in ascending order.
+   * There are at most `MAX_SHARES`, the limit of one transaction.
+   */
   shares: number[]
 }
 
 export interface Scored {
-  /** Place in the run. */
+  /** The leaf's index within the scanned range. */
   index: number
-  /** SHA-256 of challenge and leaf; the lower the better, as a big-endian number. */
+  /** The SHA-256 of challenge and leaf, read as a big-endian number. Lower is better. */
   score: Uint8Array
 }
 
-/** Leaves that are scored together, 64 KiB of them. */
+/** The number of leaves scored in one batch (64 KiB). */
 const TOGETHER = 2048
 
-/** The first words of the scores of at most TOGETHER leaves. */
+/** Returns the first 32-bit word of each leaf's score, for at most `BATCH_LEAVES` leaves. */
 export type FirstWords = (challenge: Uint8Array, leaves: Uint8Array) => Uint32Array
 
-/** A challenge and a leaf. */
+/** Size of one hash input, which is a challenge and a leaf. */
 const PAIR_BYTES = 2 * HASH_BYTES
 const pairs = new Uint8Array(TOGETHER * PAIR_BYTES)
 const scores = new Uint8Array(TOGETHER * HASH_BYTES)
 
-/** By the library that hashes everything else, which is here anyway. fastScan.ts takes a third of the time. */
+/**
+ * Scores leaves with the general SHA-256 library, which is always loaded. The scorer in fastScan.ts
+ * takes a third of the time.
+ */
 const inPairs: FirstWords = (challenge, leaves) => {
   const count = leaves.length / HASH_BYTES
   for (let i = 0; i < count; i++) {
@@ -49,10 +57,10 @@ const scoreAt = (challenge: Uint8Array, leaves: Uint8Array, index: number): Uint
   sha256(concat(challenge, leaves.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES)))
 
 /**
- * @param leaves one after another
- * @param below only a lower score is of interest as the best
- * @param difficulty in parts of a page; 0: nobody asks for shares
- * @param wordsOf how leaves are scored
+ * @param leaves the concatenated leaves
+ * @param below the best leaf is reported only if its score is below this bound
+ * @param difficulty the space per share, in 1/256 pages; 0 disables the search for shares
+ * @param scorer computes the first word of each score
  */
 export function lookThrough(challenge: Uint8Array, leaves: Uint8Array, below: Uint8Array | null, difficulty = 0, wordsOf = inPairs): Looked {
   const looked: Looked = { best: null, shares: [] }
@@ -63,11 +71,13 @@ export function lookThrough(challenge: Uint8Array, leaves: Uint8Array, below: Ui
     const words = wordsOf(challenge, run)
     for (let i = 0; i < words.length; i++) {
       const word = words[i]!
-      // Equal first words are rare: then all of both scores decides.
+      // The first word rules out most leaves. The full score is computed only for the remaining
+      // candidates.
       if (word > bound && word > shareWord) continue
       const index = first / HASH_BYTES + i
       const score = scoreAt(challenge, leaves, index)
-      // In a room that knew of little space until now, most leaves of a large plot would do.
+      // Stop collecting at the limit. In a room that has measured little space so far, most leaves
+      // of a large plot would qualify.
       if (word <= shareWord && isShare(score, difficulty) && looked.shares.push(index) >= MAX_SHARES) shareWord = -1
       const against = looked.best?.score ?? below
       if (word > bound || (against !== null && compareBytes(score, against) >= 0)) continue

@@ -1,33 +1,38 @@
 /**
- * The first word of SHA-256(challenge ‖ leaf) for many leaves, four side by side in the lanes of a vector (FIPS 180-4, section 6.2). That word nearly always tells which score is the lowest,
- * and leaving out the others makes a scan two and a half times as fast as hashing each pair with a library.
+ * Generates WebAssembly code that computes the first word of SHA-256(challenge ‖ leaf) for many
+ * leaves, four at a time in SIMD lanes (FIPS 180-4, section 6.2). The first word almost always
+ * determines the lowest score. Omitting the other words makes a scan 2.5 times as fast as hashing
+ * each pair with a library.
  */
 import { assemble, constant, get, I32, leb, MULTIPLY, repeat, set, tee, V128, vector } from '../wasm/assembler'
 import type { Code } from '../wasm/assembler'
 
-/** Sizes that SHA-256 has: rounds for a block, words of its state and of a block. */
+/** SHA-256 dimensions: rounds per block, words in the state and words in a block. */
 const ROUNDS = 64
 const STATE_WORDS = 8
 const BLOCK_WORDS = 16
-/** Words in a vector of WebAssembly. */
+/** The number of 32-bit words in a WebAssembly vector. */
 const LANES = 4
-/** A leaf is a hash. */
+/** Size of a leaf, which is one hash. */
 const LEAF_BYTES = 32
 
-/** Leaves that are scored in one run: what is read from a disk at once. */
+/** Maximum leaves scored in one run, which is the amount that one disk read returns. */
 export const RUN_LEAVES = 1 << 15
 
-/** Where things lie, bytes. */
+/** Byte offsets of the regions in the module's memory. */
 export const PLACES = {
-  /** 64 constants of the rounds, then the same added to the second block, which is padding and always the same. */
+  /**
+   * The 64 round constants. `padding` holds the same constants added to the message schedule of the
+   * second block, which is padding and never changes.
+   */
   constants: 0,
   padding: 256,
-  /** Eight words, as numbers. */
+  /** The challenge as eight 32-bit words. `start` holds the initial hash state in the same form. */
   challenge: 512,
   start: 544,
-  /** 64 words of four blocks. */
+  /** The message schedule, which has 64 words for each of the four lanes. */
   schedule: 1024,
-  /** The state between the two blocks. */
+  /** The hash state after the first block. */
   between: 2048,
   scores: 4096,
   leaves: 4096 + 4 * RUN_LEAVES
@@ -51,7 +56,7 @@ const mixed = (local: number, [a, b, c]: readonly [number, number, number]): Cod
   ...turned(local, c),
   ...XOR
 ]
-/** As `mixed`, with a shift at the end. */
+/** SHA-256's σ function. It is like `bigSigma`, but the last rotation is a shift. */
 const spread = (local: number, [a, b, c]: readonly [number, number, number]): Code => [
   ...turned(local, a),
   ...turned(local, b),
@@ -60,12 +65,19 @@ const spread = (local: number, [a, b, c]: readonly [number, number, number]): Co
   ...XOR
 ]
 
-/** Locals of `run(count)`: where the leaves are, a counter, and vectors. */
+/**
+ * Indices of the locals of `run(count)`: the leaf count, the offset of the current leaves, the
+ * round counter and the first vector.
+ */
 const [COUNT, AT, ROUND, FIRST] = [0, 1, 2, 3]
 const SPARE = FIRST + STATE_WORDS
 const state = Array.from({ length: STATE_WORDS }, (_, word) => FIRST + word)
 
-/** Eight rounds, after which each local is in its place again. @param message adds the block's word to what is on the stack, which is the round's constant */
+/**
+ * Generates eight rounds, after which the rotating state variables are back in their original
+ * locals.
+ * @param message generates code that adds the schedule word to the round constant on the stack
+ */
 function eightRounds(constants: number, message: (round: number) => Code): Code {
   return Array.from({ length: STATE_WORDS }, (_, round) => {
     const [a, b, c, d, e, f, g, h] = state.map((_local, i) => state[(i - round + STATE_WORDS) % STATE_WORDS]!) as [
@@ -88,7 +100,10 @@ function eightRounds(constants: number, message: (round: number) => Code): Code 
   }).flat()
 }
 
-/** The leaves' words, most significant byte first: a square of four words is turned on its side in two steps. */
+/**
+ * Loads four leaves into the message schedule as big-endian words. Each 4 × 4 square of words is
+ * transposed with two shuffle steps.
+ */
 function readLeaves(): Code {
   const bytesOf = (word: number): number[] => [3, 2, 1, 0].map(byte => 4 * word + byte)
   const pair = (half: number, first: number, words: readonly [number, number]): Code => [
@@ -112,7 +127,7 @@ function readLeaves(): Code {
   )
 }
 
-/** Words 16 to 63 of the blocks. */
+/** Computes words 16 to 63 of the message schedule. */
 function extend(): Code {
   const earlier = (words: number): Code => [...get(ROUND), ...load(PLACES.schedule + 16 * (BLOCK_WORDS - words))]
   return repeat(ROUND, 16, constant(16 * (ROUNDS - BLOCK_WORDS)), [
@@ -125,7 +140,10 @@ function extend(): Code {
 
 const eight = (code: (word: number) => Code): Code => state.flatMap((_, word) => code(word))
 
-/** `run(count)`: writes the first word of the score of each leaf. Leaves are taken by fours. */
+/**
+ * Returns a module whose `run(count)` writes the first word of each leaf's score. It processes
+ * leaves in groups of four.
+ */
 export function scoreModule(): Uint8Array {
   const rounds = (constants: number, message: (round: number) => Code): Code => repeat(ROUND, STATE_WORDS, constant(ROUNDS), eightRounds(constants, message))
   const word = (round: number): Code => [...get(ROUND), ...constant(16), ...MULTIPLY, ...load(PLACES.schedule + 16 * round), ...SUM]
@@ -143,7 +161,8 @@ export function scoreModule(): Uint8Array {
         ...store(PLACES.between + 16 * i)
       ]),
       ...rounds(PLACES.padding, () => []),
-      // A leaf's score has an eighth of its bytes.
+      // Each 32-byte leaf yields a 4-byte word, so the output offset is the leaf offset divided by
+      // 8.
       ...[...get(AT), ...constant(3), 0x76, ...constant(0), ...load(PLACES.between), ...get(FIRST), ...SUM, ...store(PLACES.scores)]
     ]
   )
@@ -162,7 +181,10 @@ export function scoreModule(): Uint8Array {
   )
 }
 
-/** Digits behind the point of the cube or square roots of the first primes, 32 bits of each: the constants of SHA-256. */
+/**
+ * Returns the first 32 fractional bits of the square or cube roots of the first `count` primes,
+ * which are the SHA-256 constants.
+ */
 function rootDigits(count: number, power: 2n | 3n): Uint32Array {
   const primes: bigint[] = []
   for (let n = 2n; primes.length < count; n++) if (primes.every(prime => n % prime !== 0n)) primes.push(n)
@@ -174,12 +196,12 @@ function rootDigits(count: number, power: 2n | 3n): Uint32Array {
   })
 }
 
-/** What the memory holds before the first run. */
+/** Writes the constants that the module's memory must hold before the first run. */
 export function fillConstants(memory: ArrayBuffer): void {
   const constants = rootDigits(ROUNDS, 3n)
   new Uint32Array(memory, PLACES.constants, ROUNDS).set(constants)
   new Uint32Array(memory, PLACES.start, STATE_WORDS).set(rootDigits(STATE_WORDS, 2n))
-  // 64 bytes come before: a bit that is set, zeros, and the length in bits.
+  // The padding block of a 64-byte message is a single 1 bit, zeros, and the length in bits.
   const words = new Uint32Array(ROUNDS)
   words[0] = 0x8000_0000
   words[BLOCK_WORDS - 1] = 512

@@ -17,12 +17,12 @@ import type { BlockWitness } from './witnessSchema'
 
 const bent = (bytes: Uint8Array, at = 3): Uint8Array => bytes.map((byte, i) => (i === at ? byte ^ 1 : byte))
 
-describe('a final block for somebody without a state (T041–T044)', () => {
+describe('block witnesses', () => {
   let room: Room
   let steps: Step[]
   beforeAll(() => {
     ;({ room, steps } = socialHistory())
-    // The state after the last block of an epoch names later sets only.
+    // Do not stop on the last block of an epoch, because its state lists only later validator sets.
     do {
       const parent = room.tip
       room.mine()
@@ -30,7 +30,7 @@ describe('a final block for somebody without a state (T041–T044)', () => {
     } while (isLastOfEpoch(room.tip.height, room.network.genesis.epochLength))
   })
 
-  /** As a full node would send it, under the newest block of the history. */
+  /** Builds the witness that a full node would send, proved against the newest block. */
   function witnessOf({ parent, block }: Step): BlockWitness {
     const { networkId, rules } = room.network
     const { tip } = room
@@ -47,7 +47,7 @@ describe('a final block for somebody without a state (T041–T044)', () => {
   const open = (witness: BlockWitness, asked = byHash(witness)) => openBlockWitness(room.network.rules, asked, witness)
   const judge = (witness: BlockWitness) => judgeBlockWitness(room.network.rules, witness, check => verifyZip215(check))
 
-  it('T041, T042, T043: every kind of transition, and the newest block itself, runs from the old root to the new one', () => {
+  it('re-executes every kind of transition, and the head block, from the old root to the new root', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       expect(open(witness).ok, `height ${step.block.height}`).toBe(true)
@@ -60,10 +60,10 @@ describe('a final block for somebody without a state (T041–T044)', () => {
     }
   })
 
-  it('T044: whose fault it is: what the block’s hash covers is the block’s, everything else the sender’s, each with its reason', () => {
+  it('blames the sender, with a specific code, for a mismatched block or a corrupt witness', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
-    // Of another block, or of one that is on no final chain.
+    // The witness is for another block, or for one that is not on the final chain.
     expect(open(witness, { hash: [new Uint8Array(32)], height: 0 })).toMatchObject({ code: 'other-subject' })
     expect(open(witness, { hash: [], height: block.header.height + 1 })).toMatchObject({ code: 'other-subject' })
     const invented = { ...block, header: { ...block.header, stateRoot: bent(block.header.stateRoot) } }
@@ -71,14 +71,14 @@ describe('a final block for somebody without a state (T041–T044)', () => {
     expect(open({ ...witness, block: { ...block, transactions: block.transactions.slice(1) } })).toMatchObject({ code: 'other-body' })
     const [parent] = witness.parent
     if (parent !== undefined) expect(open({ ...witness, parent: [{ ...parent, stateRoot: bent(parent.stateRoot) }] })).toMatchObject({ code: 'other-parent' })
-    // A witness that does not hold says nothing of the block.
+    // An invalid witness implies nothing about the block.
     const leaves = witness.witness.leaves.with(0, bent(witness.witness.leaves[0]!))
     expect(judge({ ...witness, witness: { ...witness.witness, leaves } })).toMatchObject({ ok: false, code: 'wrong-old-root' })
     expect(judge({ ...witness, witness: { ...witness.witness, descriptor: Uint8Array.of(1) } })).toMatchObject({ ok: false, code: 'malformed-witness' })
     expect(judge({ ...witness, block: { ...block, signature: bent(block.signature) } })).toMatchObject({ ok: false, code: 'bad-signature' })
   })
 
-  it('T042, T044: a block that validators should not have signed is a finding with its reason, not a failure', () => {
+  it('reports an invalid finalised block as a finding rather than a failure', () => {
     const witness = witnessOf(steps[0]!)
     const { block } = witness
     const finding = (changed: Block) => {

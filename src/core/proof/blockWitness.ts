@@ -1,6 +1,7 @@
 /**
- * A block for somebody who has neither its state nor its parent's: the block, its parent's header, what the block reads of its parent's state (state/witness.ts), and a proof that it
- * is on the final chain. Whoever has it runs the block again and comes to the root of its header by itself.
+ * Verifies a block on a node that holds no state. A block witness contains the block, its parent's
+ * header, the parts of the parent state that the block reads, and a proof that the block is final.
+ * The receiver re-executes the block and compares the result with the state root in its header.
  */
 import { equalBytes } from '../bytes'
 import type { ChainRules } from '../chain/execute'
@@ -19,27 +20,36 @@ import type { Subject } from './subject'
 import { openProof } from './verify'
 import type { BlockWitness, WitnessRequest } from './witnessSchema'
 
-/** What came out of running a block on its witness. */
+/** The result of re-executing a block on its witness. */
 export interface BlockVerdict {
   height: number
   hash: Uint8Array
   oldRoot: Uint8Array
   newRoot: Uint8Array
   transactions: number
-  /** Of the acting agents and the proposer. */
+  /** The number of signatures, counting those of the transactions and the proposer. */
   signatures: number
-  /** Nodes of the old state that were needed. */
+  /** The number of Merkle nodes of the parent state that the witness contains. */
   nodes: number
-  /** Null: the block leads from the old root to the new one by the rules. Else it does not, whoever has signed it. */
+  /**
+   * Null if the block is a valid transition from `oldRoot` to `newRoot`. Otherwise, the reason why
+   * the block is invalid despite being finalised.
+   */
   finding: { code: WitnessError; detail: string } | null
 }
 
-/** Where the hash of this block is proved: among the ancestors, or as the final block itself. */
+/**
+ * Returns the subject that proves a block's hash: the final head itself, or an ancestor's record in
+ * the state.
+ */
 export const placedAt = (height: number, isHead: boolean): Subject => (isHead ? { kind: 'head' } : { kind: 'state', path: recentPath(height) })
 
 /**
- * Is this a witness of the final block that was asked for? Whatever is wrong here is the fault of who sent it.
- * @returns the state header, which has to be believed before anything else is: its signatures are still to be verified; `other-subject`, `other-block`, `other-parent`, `other-body`, or why the proof fails
+ * Checks that a witness belongs to the requested block and that the block is on the final chain.
+ * Any failure here is the sender's fault.
+ * @returns the state header, whose signatures the caller must verify before trusting anything else.
+ *   Fails with `other-subject`, `other-block`, `other-parent`, `other-body` or the proof's own
+ *   error.
  */
 export function openBlockWitness(rules: ChainRules, asked: WitnessRequest, { proof, parent: [parent], block }: BlockWitness): Result<Inspected> {
   const { header } = block
@@ -58,9 +68,10 @@ export function openBlockWitness(rules: ChainRules, asked: WitnessRequest, { pro
 }
 
 /**
- * Runs the block again.
- * @param opened `openBlockWitness` had nothing against it
- * @returns a failure where the witness is to blame, and says nothing of the block; else what became of the block
+ * Re-executes a block on its witness.
+ * @param blockWitness a witness that has passed `openBlockWitness`
+ * @returns the verdict on the block, or a failure if the witness itself is faulty, which implies
+ *   nothing about the block
  */
 export function judgeBlockWitness(rules: ChainRules, opened: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<BlockVerdict> {
   const { parent, block, witness } = opened
@@ -74,7 +85,10 @@ export function judgeBlockWitness(rules: ChainRules, opened: BlockWitness, verif
   return ok({ ...verdict, signatures, nodes: witness.leaves.length, finding })
 }
 
-/** The root of the body covers the agents' signatures, so what they break is the block's. The witness and the proposer's signature are covered by nothing. */
+/**
+ * The transaction root covers the transaction signatures, so a bad one is the block's fault. No
+ * hash covers the witness or the proposer's signature, so the sender could have altered them.
+ */
 function isSendersFault({ code, detail }: Failure): boolean {
   const ofWitness: readonly string[] = ['malformed-witness', 'wrong-old-root', 'incomplete-witness'] satisfies WitnessError[]
   return ofWitness.includes(code) || (code === 'bad-signature' && detail === 'of the proposer')

@@ -1,8 +1,11 @@
 /**
- * Branches of an SSZ Merkle tree (SimpleSerialize, "Merkleization" and "generalized indices"): from a node up to the root by one sibling per level. The generalised index
- * of a node says where it stands: 1 is the root, 2k and 2k + 1 are the children of k. Its binary digits after the first are the turns from the root down.
+ * Builds and verifies SSZ Merkle branches, which lead from a node to the root with one sibling per
+ * level (see "Merkleization" and "generalized indices" in the SimpleSerialize specification). A
+ * generalised index identifies a node: the root is 1, and the children of k are 2k and 2k + 1. The
+ * bits after the leading 1 give the route from the root.
  *
- * A path of names and numbers (`['agents', 'records', 3]`) is turned into an index by the schema alone, so a verifier never takes a prover's word for where a value stands.
+ * A path such as `['agents', 'records', 3]` is converted to an index using only the schema, so the
+ * verifier never has to trust the prover about a value's position.
  */
 import { concat } from '../bytes'
 import type { Schema } from '../codec'
@@ -12,10 +15,13 @@ import type { Result } from '../result'
 import { createProof, ProofType } from '../ssz'
 import type { MerkleNode } from '../ssz'
 
-/** Names of fields and places in lists, from the root of a schema on. */
+/** A sequence of field names and list indices, starting at the root of a schema. */
 export type Path = readonly (string | number)[]
 
-/** The part of a composite SSZ type that is needed to walk it. A container knows its fields, a list its length and where its places are. */
+/**
+ * The parts of a composite SSZ type that path resolution needs: a container's fields, or a list's
+ * element type, size and element positions.
+ */
 export interface Walkable {
   readonly fields?: Readonly<Record<string, unknown>>
   readonly elementType?: unknown
@@ -24,7 +30,7 @@ export interface Walkable {
   getPropertyGindex?(place: never): bigint | null
 }
 
-/** A type at the end of a path: its values have bytes and a root. */
+/** The SSZ type at the end of a path, whose values can be serialised and hashed. */
 export interface Rooted extends Schema<unknown> {
   readonly isBasic: boolean
   hashTreeRoot(value: unknown): Uint8Array
@@ -32,27 +38,31 @@ export interface Rooted extends Schema<unknown> {
 }
 
 export interface Place {
-  /** Generalised index. */
+  /** The node's generalised index. */
   gindex: bigint
   type: Rooted
 }
 
-/** Levels between the deepest value of a schema and its root: registry, list, record and field together stay well below. */
+/** The maximum depth of a Merkle branch. The deepest value in any schema is well within it. */
 export const MAX_BRANCH = 96
-/** Steps of a path: subtree, list, place, field, and as many again. */
+/** The maximum number of steps in a path: twice the typical four (subtree, list, index, field). */
 const MAX_PATH = 8
 
-/** How far a node stands below the root: the length of its branch. */
+/** Returns a node's depth below the root, which is also the length of its branch. */
 export function depthOf(gindex: bigint): number {
   return gindex.toString(2).length - 1
 }
 
-/** One step down; null where there is nothing of that name. The library stops at records that it keeps as values; their fields are in the tree all the same. */
+/**
+ * Resolves one step of a path, or returns null if there is no such field or index. Field indices
+ * are computed here because the SSZ library does not descend into records that it stores as plain
+ * values, although their fields are part of the Merkle tree.
+ */
 function stepInto(type: Walkable, step: string | number): Place | null {
   if (typeof step === 'string') {
     const names = Object.keys(type.fields ?? {})
     const number = names.indexOf(step)
-    // A container is a tree over its fields, as many leaves as the next power of two.
+    // A container is a tree of its fields, with the leaves padded to a power of two.
     if (number === -1) return null
     let leaves = 1
     while (leaves < names.length) leaves *= 2
@@ -64,7 +74,10 @@ function stepInto(type: Walkable, step: string | number): Place | null {
   return gindex === null ? null : { gindex, type: type.elementType as Rooted }
 }
 
-/** @returns `bad-path` for what the schema does not have, and for places beyond a list's limit */
+/**
+ * Resolves a path to a generalised index and a type.
+ * @returns `bad-path` if the schema has no such field, or an index exceeds a list's limit
+ */
 export function placeOf(schema: Walkable, path: Path): Result<Place> {
   if (path.length === 0 || path.length > MAX_PATH) return fail('bad-path', `${path.length} steps`)
   let place: Place = { gindex: 1n, type: schema as unknown as Rooted }
@@ -76,25 +89,29 @@ export function placeOf(schema: Walkable, path: Path): Result<Place> {
   return depthOf(place.gindex) <= MAX_BRANCH ? ok(place) : fail('bad-path', 'too deep')
 }
 
-/** The index of a node of a subtree, from the root of the whole. */
+/** Converts an index within the subtree at `top` to an index within the whole tree. */
 function below(top: bigint, inner: bigint): bigint {
   const depth = BigInt(depthOf(inner))
   return (top << depth) + inner - (1n << depth)
 }
 
-/** The node above two children. */
+/** Returns the parent hash of two child nodes. */
 export function pairHash(left: Uint8Array, right: Uint8Array): Uint8Array {
   return sha256(concat(left, right))
 }
 
-/** One level of the way up: which hash goes left, which right. */
+/** One level of a Merkle branch: two child hashes and their parent. */
 export interface Rung {
   left: Uint8Array
   right: Uint8Array
   parent: Uint8Array
 }
 
-/** @param siblings exactly `depthOf(gindex)`, from the leaf's own up. @returns the levels, the last one's parent being the root */
+/**
+ * Hashes a leaf up to the root.
+ * @param siblings exactly `depthOf(gindex)` hashes, starting with the leaf's sibling
+ * @returns every level from the bottom up. The last level's parent is the root.
+ */
 export function climb(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8Array[]): Rung[] {
   const rungs: Rung[] = []
   let node = leaf
@@ -108,13 +125,16 @@ export function climb(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8
   return rungs
 }
 
-/** The root that a leaf at this place and its siblings lead to; null when the number of siblings does not fit the place. */
+/**
+ * Computes the root from a leaf and its siblings. Returns null if the number of siblings does not
+ * match the depth of `gindex`.
+ */
 export function rootOfBranch(leaf: Uint8Array, gindex: bigint, siblings: readonly Uint8Array[]): Uint8Array | null {
   if (siblings.length !== depthOf(gindex)) return null
   return climb(leaf, gindex, siblings).at(-1)?.parent ?? leaf
 }
 
-/** The siblings of a node, from its own up to the root's child. */
+/** Returns the sibling hashes of a node, from the bottom up. */
 export function branchOf(root: MerkleNode, gindex: bigint): Uint8Array[] {
   const proof = createProof(root, { type: ProofType.single, gindex })
   assert(proof.type === ProofType.single, 'a single proof was asked for')

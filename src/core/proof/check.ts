@@ -1,8 +1,11 @@
 /**
- * Checks a proof file, step by step, from the value up to the genesis. Each step takes what the file *states* and says whether that fits together, so one altered byte turns red the steps that read it
- * and no others. A proof holds when every step does.
+ * Checks a proof file step by step, from the proved value back to genesis or a trusted checkpoint.
+ * Each step checks only the values stated in the file, not the output of earlier steps, so an
+ * altered byte fails just the steps that read it. The proof is valid if every step passes.
  *
- * value → pairs of hashes → (root of its era → pairs of hashes →) state root → block → its validator sets → signatures → quorum → link to the state header before … → genesis or checkpoint
+ * The steps run in this order: value → Merkle branch → (era root → Merkle branch →) state root →
+ * block hash → validator sets → signatures → quorum → link to the previous state header → … →
+ * genesis or checkpoint.
  */
 import { equalBytes, fromHex, toHex } from '../bytes'
 import { certificateChecks, certificateWeight } from '../consensus/certificates'
@@ -28,7 +31,7 @@ import type { FileBlock, FileClaim, FileHeader, ProofFile } from './file'
 import { eraPath, pathInEra, recordPlace } from './prove'
 import { formatPath, parsePath } from './subject'
 
-/** What a step asks. */
+/** The kind of check that a step performs. */
 export type StepKind =
   | 'path'
   | 'value'
@@ -44,7 +47,10 @@ export type StepKind =
   | 'checkpoint'
   | 'genesis'
 
-/** Bytes of the file that a step reads. `pointer` is their place in it (RFC 6901), `value` hex or, for paths and numbers, text. */
+/**
+ * A field of the file that a step reads. `pointer` is its JSON pointer (RFC 6901). `value` is hex,
+ * or plain text for paths and numbers.
+ */
 export interface StepInput {
   pointer: string
   label: string
@@ -53,18 +59,18 @@ export interface StepInput {
 
 export interface ProofStep {
   kind: StepKind
-  /** Which part of the file: `claim`, `era`, `block`, `chain/<i>`, `trust`. */
+  /** The part of the file being checked: `claim`, `era`, `block`, `chain/<i>` or `trust`. */
   section: string
   ok: boolean
-  /** Why not; null when it holds. */
+  /** The failure code, or null if the step passed. */
   code: string | null
   detail: string
   inputs: StepInput[]
-  /** What comes out, hex; null where nothing but a verdict does. */
+  /** The step's output in hex, or null if the step only passes or fails. */
   output: string | null
 }
 
-/** The value that is proved, as plain data: bytes as hex, amounts as decimal text. */
+/** The proved value as plain data, with bytes as hex and amounts as decimal strings. */
 export interface ProvedValue {
   kind: 'state' | 'transaction' | 'head'
   path: string
@@ -75,32 +81,35 @@ export interface ProofReport {
   ok: boolean
   network: string
   checkpoint: { height: number; hash: string } | null
-  /** Of the state that the claim is about. */
+  /** The height of the state that the claim refers to. */
   height: number | null
   hash: string
   stateRoot: string | null
   timestamp: number | null
   proved: ProvedValue | null
   steps: ProofStep[]
-  /** Number of the first step that does not hold. */
+  /** The index of the first failed step, or null if all steps passed. */
   failed: number | null
 }
 
-/** What the file says of one state header, as far as it can be read. */
+/** The decoded parts of one state header in the file. A part that cannot be decoded is null. */
 interface Parsed {
   header: Header | null
   sets: ValidatorSets | null
-  /** The certified block: the last descendant, or the block itself. */
+  /** The block that the certificate finalises: the last descendant, or else the block itself. */
   certified: { hash: Uint8Array; height: number; pointer: string } | null
 }
 
-/** A file cannot bring validator sets from elsewhere in the state. */
+/**
+ * The only path at which a file may prove validator sets, so that it cannot substitute another part
+ * of the state.
+ */
 const SETS_PATH_TEXT = formatPath(SETS_PATH)
 
 const bytesOf = (hex: string): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
 const valueOr = <T>(result: Result<T>): T | null => (result.ok ? result.value : null)
 
-/** What the page shows: no bigint, no bytes. */
+/** Converts bytes and bigints to strings, recursively, for display. */
 function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return toHex(value)
   if (typeof value === 'bigint') return String(value)
@@ -121,7 +130,10 @@ function parseHeader(entry: FileHeader, i: number): Parsed {
   }
 }
 
-/** The genesis that was opened last, and the state that it vouches for: whoever alters one field after the other checks the same one again. */
+/**
+ * Caches the most recently decoded genesis and its trusted state, because a user who tampers with
+ * one field after another rechecks the same genesis each time.
+ */
 let opened: { text: string; genesis: Genesis | null; trust: TrustedState | null } = { text: '', genesis: null, trust: null }
 
 function openGenesis(text: string): typeof opened {
@@ -201,7 +213,10 @@ class Checker {
     this.steps.push({ kind, section, ok: failure === null, code: failure?.code ?? null, detail: failure?.detail ?? detail, inputs, output })
   }
 
-  /** With the id that the file states: whether it is the hash of this genesis is a step of its own. */
+  /**
+   * Uses the network id stated in the file. A separate step checks that it is the hash of the
+   * genesis.
+   */
   #network(genesis: Genesis): LightNetwork {
     return { ...lightNetwork(genesis), networkId: this.#networkId }
   }
@@ -214,9 +229,12 @@ class Checker {
     return { pointer: '/genesis', label: 'genesis', value: this.#file.genesis }
   }
 
-  // --------------------------------------------------------------------------------------------------------------- branches
+  // -------------------------------------------------------------------------------------- branches
 
-  /** Value → leaf → pair by pair → the root that `rootPointer` states. */
+  /**
+   * Checks a claim from its value, through its leaf and each pair of hashes, up to the root stated
+   * at `rootPointer`.
+   */
   #claim(
     section: string,
     at: string,
@@ -257,7 +275,7 @@ class Checker {
     this.#step(section, 'root', [below, { pointer: rootPointer, label: rootLabel, value: stated }], failure, below.value)
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ blocks
+  // ---------------------------------------------------------------------------------------- blocks
 
   #hashed(section: string, at: string, kind: 'block' | 'descendant', block: FileBlock, parent: { pointer: string; hash: string } | null): void {
     const header = decodeHex(Header, block.header)
@@ -279,19 +297,24 @@ class Checker {
     )
   }
 
-  /** The block that a transaction is in. */
+  /** Checks the transaction's branch and the hash of the block that contains it. */
   #block(block: NonNullable<ProofFile['block']>): void {
     const header = valueOr(decodeHex(Header, block.header))
     this.#claim('block', '/block/claim', TransactionList, block.claim, header?.txRoot ?? null, '/block/header', 'transaction root')
     this.#hashed('block', '/block', 'block', block, null)
   }
 
-  /** Records of an era lead to its root, which the claim proves. */
+  /**
+   * Checks the branch from an era's record to the era root, which is the value that `claim` proves.
+   */
   #era(era: FileClaim, claim: FileClaim | null): void {
     this.#claim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'root of the era')
   }
 
-  /** Only where the state keeps the hashes of its ancestors: elsewhere 32 bytes can be anything that somebody has put there. */
+  /**
+   * Checks that the block's hash is proved at the path where the state stores that ancestor's hash.
+   * Anywhere else, the 32 bytes could be data that an attacker chose.
+   */
   #ancestor(block: FileBlock, claim: FileClaim, era: FileClaim | null): void {
     const header = valueOr(decodeHex(Header, block.header))
     const kept = era ?? claim
@@ -312,7 +335,9 @@ class Checker {
     )
   }
 
-  /** The record of an old block says which one it is; so it has to stand in that one's place. */
+  /**
+   * Checks that an old block's record is proved at the path for the height that the record states.
+   */
   #record(era: FileClaim, claim: FileClaim): void {
     const record = valueOr(decodeHex(BlockRecord, era.value))
     const inputs = [{ pointer: '/era/value', label: 'record', value: era.value }, ...this.#paths(claim, era)]
@@ -324,7 +349,10 @@ class Checker {
     return era === null ? [path] : [path, { pointer: '/era/path', label: 'path in the era', value: era.path }]
   }
 
-  /** @param height of the block; null: unreadable */
+  /**
+   * Checks that the claims use the paths at which the record for `height` is stored.
+   * @param height the block's height, or null if it could not be decoded
+   */
   #misplaced(height: number | null, claim: FileClaim, era: FileClaim | null, part: Path): ReturnType<typeof fail> | null {
     if (height === null) return fail('unreadable', 'it cannot be read which block this is')
     const expected = formatPath(era === null ? [...recordPlace(height), ...part] : eraPath(height))
@@ -339,7 +367,7 @@ class Checker {
     this.#step('block', 'ancestor', [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own], failure, own.value)
   }
 
-  // ----------------------------------------------------------------------------------------------------------- state headers
+  // --------------------------------------------------------------------------------- state headers
 
   #stateHeader(i: number): void {
     const entry = this.#file.chain[i]!
@@ -413,7 +441,7 @@ class Checker {
     )
   }
 
-  /** The entry as it was on the wire; null where it cannot be read. */
+  /** Rebuilds the wire form of chain entry `i`, or returns null if it cannot be decoded. */
   #wire(i: number): StateHeader | null {
     const entry = this.#file.chain[i]!
     const { header, sets, certified } = this.#parsed[i]!
@@ -458,7 +486,7 @@ class Checker {
     this.#step(`chain/${i}`, 'link', inputs, link.ok ? null : link, null, link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : '')
   }
 
-  // ------------------------------------------------------------------------------------------------------------------- trust
+  // ----------------------------------------------------------------------------------------- trust
 
   #trust(): void {
     const { checkpoint, chain } = this.#file
@@ -512,12 +540,16 @@ function quorumText(certificate: StateHeader['certificate'], set: ValidatorSet |
   return set === null ? '' : `weight ${certificateWeight(certificate, set) ?? 0} of ${set.total}, ${quorumWeight(set.total)} needed`
 }
 
-/** @param verifier decides signatures; have them prefetched (`signatureChecks`) where the host only answers by promise */
+/**
+ * Checks a proof file and reports the result of every step.
+ * @param verifier verifies signatures synchronously. If the host can only verify asynchronously,
+ *   prefetch the results of `signatureChecks` first.
+ */
 export function checkProof(file: ProofFile, verifier: SyncVerifier): ProofReport {
   return new Checker(file, verifier).run()
 }
 
-/** Every signature under the certificates of a file. */
+/** Returns a signature check for every certificate signature in the file. */
 export function signatureChecks(file: ProofFile): SignatureCheck[] {
   return file.chain.flatMap((entry, i) => {
     const { certified } = parseHeader(entry, i)

@@ -1,4 +1,4 @@
-/** T040, T045: blocks that the state has only the root of the era of. */
+/** Tests proofs of blocks so old that the state stores only the root of their era. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../bytes'
@@ -25,12 +25,15 @@ import type { Subject } from './subject'
 import { openProof } from './verify'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-/** Height of the transfers. */
+/** The height of the block that contains the transfers. */
 const TRANSFER_AT = 3
-/** More than an era above them, and not the end of an epoch, whose state could not be shown by itself. */
+/**
+ * More than one era above the transfers. It is not the last height of an epoch, because a state
+ * header for such a height cannot be verified on its own.
+ */
 const HEIGHT = RECENT_HASHES + 9
 
-/** A chain just older than an era, with three transfers near its beginning. */
+/** Builds a chain slightly longer than one era, with three transfers near the start. */
 function oldChain() {
   const room = new Room(4)
   const blocks = [room.tip]
@@ -64,8 +67,8 @@ const old: Subject = { kind: 'transaction', block: chain.blocks[TRANSFER_AT]!.ha
 const record = (height: number): Subject => ({ kind: 'block', height })
 const failed = (file: ProofFile): string[] => checkProof(file, verifier).steps.flatMap(step => (step.ok ? [] : [`${step.section} ${step.kind} ${step.code}`]))
 
-describe('T040, T045: blocks and transactions of any age are proved under the newest state', () => {
-  it('a transaction older than the records of the state, over the wire and as a file', () => {
+describe('proofs of old blocks and transactions against the newest state', () => {
+  it('proves a transaction older than the recent block records, on the wire and as a file', () => {
     const proof = chain.proofOf(old)
     if (!proof.ok) throw new Error(proof.code)
     expect(proof.value.claim).toHaveLength(2)
@@ -80,7 +83,7 @@ describe('T040, T045: blocks and transactions of any age are proved under the ne
     expect(parseProofFile(formatProofFile(file))).toEqual({ ok: true, value: file })
   })
 
-  it('the record of every ancestor, on both sides of the edge, genesis included', () => {
+  it('proves block records from genesis to either side of the recent-records boundary', () => {
     const edge = HEIGHT - RECENT_HASHES
     for (const height of [0, 1, edge - 2, edge - 1, edge, edge + 1, RECENT_HASHES - 1, RECENT_HASHES, HEIGHT - 1]) {
       const subject = record(height)
@@ -91,13 +94,13 @@ describe('T040, T045: blocks and transactions of any age are proved under the ne
       expect(opened).toMatchObject({ ok: true, value: { value: { height, hash: chain.blocks[height]!.hashBytes } } })
       expect(failed(chain.fileOf(subject))).toEqual([])
       expect(parseSubject(formatSubject(subject))).toEqual({ ok: true, value: subject })
-      // What is proved of one block is no answer about another.
+      // A proof of one block must not be accepted for another.
       for (const other of [height + 1, height + RECENT_HASHES])
         expect(openProof(chain.light, record(other), proof.value)).toMatchObject({ code: 'other-subject' })
     }
   })
 
-  it('says by name why it has no proof', () => {
+  it('returns a specific error code when it cannot build a proof', () => {
     expect(chain.proofOf(old, () => null)).toMatchObject({ code: 'too-old' })
     expect(chain.proofOf(record(HEIGHT))).toMatchObject({ code: 'not-yet' })
     expect(chain.proofOf(record(1), () => chain.records.with(9, { ...chain.records[9]!, timestamp: 1 }))).toMatchObject({ code: 'other-era' })
@@ -107,15 +110,15 @@ describe('T040, T045: blocks and transactions of any age are proved under the ne
   })
 })
 
-describe('forgeries (F-29)', () => {
-  it('a record from another place, era or list is refused where it is', () => {
+describe('forged era proofs', () => {
+  it('rejects a record from the wrong index, era or list at the step that reads it', () => {
     const file = chain.fileOf(record(1))
     const two = chain.fileOf(record(2))
-    // Another record, honestly proved, does not become the first one's.
+    // A valid proof of another record cannot be passed off under this record's path.
     expect(failed({ ...file, era: { ...two.era!, path: file.era!.path } })[0]).toBe('era path bad-index')
     expect(checkProof({ ...file, claim: null }, verifier).ok).toBe(false)
     expect(failed({ ...file, claim: chain.fileOf({ kind: 'state', path: ['blocks', 'chain', 'parent'] }).claim })).toContain('era ancestor bad-path')
-    // The hash of one block, shown for the transaction of another.
+    // Use one block's era claim for a transaction in another block.
     const transaction = chain.fileOf(old)
     const other = chain.proofOf(record(2))
     if (!other.ok) throw new Error(other.code)
@@ -127,7 +130,7 @@ describe('forgeries (F-29)', () => {
     expect(openProof(chain.light, old, { ...proof.value, claim: proof.value.claim.slice(0, 1) })).toMatchObject({ code: 'other-subject' })
   })
 
-  it('a second claim is no part of a proof about anything else', () => {
+  it('rejects an era claim in a proof that is not about a block or transaction', () => {
     const agent: Subject = { kind: 'agent', key: chain.room.key(3) }
     const proof = chain.proofOf(agent)
     const era = chain.proofOf(old)
@@ -140,7 +143,7 @@ describe('forgeries (F-29)', () => {
   it.each([
     ['a transaction', () => chain.fileOf(old)],
     ['a record', () => chain.fileOf(record(5))]
-  ])('%s: one byte in each field is found where it is', (_name, make) => {
+  ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
     const fields = leaves(file as unknown as Json).filter(({ value }) => isHex(value))
     expect(fields.filter(({ pointer }) => pointer.startsWith('/era/')).length).toBeGreaterThan(8)
@@ -153,7 +156,7 @@ describe('forgeries (F-29)', () => {
     }
   })
 
-  it('4,000 mutations are refused, each as a value', { tags: 'slow' }, () => {
+  it('rejects 4,000 random mutations without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(old), chain.fileOf(record(4))]
     const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
@@ -171,7 +174,7 @@ describe('forgeries (F-29)', () => {
     )
   })
 
-  it('the era of a height is told by the height alone', () => {
+  it('derives the era from the height alone', () => {
     expect([0, 255, 256, 511, 512].map(eraOf)).toEqual([0, 0, 1, 1, 2])
   })
 })

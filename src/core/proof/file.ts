@@ -1,8 +1,11 @@
 /**
- * A proof as a file: everything that is needed to check it, back to the genesis of its network, in JSON with bytes as lower-case hex. It states each hash between value and root
- * although a checker computes them: so an altered byte is not only noticed at the end but found where it is.
+ * Writes and parses proof files. A proof file is JSON, with bytes as lower-case hex, and contains
+ * everything needed to check a proof back to its network's genesis. It also states every
+ * intermediate hash, although a checker recomputes them, so that the checker can locate an altered
+ * byte rather than merely detect it.
  *
- * A file is strict. Whatever it holds is checked by some step; there is no field for remarks, since those would be believed without a reason.
+ * The format is strict: some step checks every field. There is no field for comments, because
+ * readers might trust text that nothing verifies.
  */
 import { equalBytes, fromHex, fromUtf8, toHex } from '../bytes'
 import { decode, encode } from '../codec'
@@ -24,17 +27,29 @@ import type { Claim, StateProof } from './schema'
 import { formatPath, parsePath } from './subject'
 
 export const PROOF_FORMAT = 'quorumble-proof'
-/** Version 2 has an era, and only then: whoever reads version 1 reads everything else. */
+/**
+ * Version 2 is used only for files with an era claim, so version 1 readers can read all other
+ * files.
+ */
 export const PROOF_VERSION = 1
 export const PROOF_VERSION_ERA = 2
-/** State headers from genesis on: a year of a room whose set changes every day needs fewer. */
+/**
+ * The maximum number of state headers in a file. It is enough for a year of daily validator set
+ * changes.
+ */
 const MAX_CHAIN = 512
-/** Longest file of a proof, characters: a chain of the largest sets would be longer, and begins at a checkpoint instead. */
+/**
+ * The maximum length of a proof file. A proof whose header chain would exceed it must start at a
+ * checkpoint instead.
+ */
 const MAX_FILE_CHARS = 8 * 1024 * 1024
-/** Longest header or transaction in a file, bytes. */
+/** The maximum size of one header or transaction in a file. */
 const MAX_PART_BYTES = 32 * 1024
 
-/** A value and its way up. `index` is the generalised index, decimal; `nodes[i]` is the hash of the pair that `siblings[i]` belongs to, the last one being the root. */
+/**
+ * A value and its Merkle branch. `index` is the generalised index in decimal. `nodes[i]` is the
+ * parent hash of the pair that includes `siblings[i]`, so the last node is the root.
+ */
 export interface FileClaim {
   path: string
   index: string
@@ -49,11 +64,14 @@ export interface FileBlock {
   hash: string
 }
 
-/** One state header. `certificate` finalises the last of `descendants`, or the block itself. */
+/**
+ * A state header. `certificate` finalises the last of `descendants`, or the block itself if there
+ * are none.
+ */
 export interface FileHeader extends FileBlock {
   descendants: FileBlock[]
   certificate: { voter: string; signature: string }[]
-  /** The validator sets that the state names, under its root. */
+  /** The state's validator sets, proved against its state root. */
   sets: FileClaim
   anchor: string | null
 }
@@ -61,20 +79,23 @@ export interface FileHeader extends FileBlock {
 export interface ProofFile {
   format: typeof PROOF_FORMAT
   version: typeof PROOF_VERSION | typeof PROOF_VERSION_ERA
-  /** Network id: the hash of the genesis. */
+  /** The network id, which is the hash of the genesis. */
   network: string
   genesis: string
-  /** Where trust begins, if not at genesis: the first of `chain` is this block. */
+  /**
+   * The trusted checkpoint, which is the first block in `chain`, or null if the proof starts at
+   * genesis.
+   */
   checkpoint: { height: number; hash: string } | null
-  /** Ascending; the last one's state is the one that the claim is about. */
+  /** State headers in ascending order of height. The claim refers to the state of the last one. */
   chain: FileHeader[]
   claim: FileClaim | null
-  /** Under the root that the claim proves: the record of an old block, or its hash. */
+  /** An old block's record or hash, proved against the era root that `claim` proves. */
   era: FileClaim | null
   block: (FileBlock & { claim: FileClaim }) | null
 }
 
-// ----------------------------------------------------------------------------------------------------------------- writing
+// ----------------------------------------------------------------------------------------- writing
 
 function fileClaim(schema: Walkable, path: Path, value: Uint8Array, siblings: readonly Uint8Array[]): FileClaim {
   const place = placeOf(schema, path)
@@ -108,15 +129,19 @@ function fileHeader(networkId: Uint8Array, header: StateHeader): FileHeader {
 }
 
 /**
- * @param checkpoint where trust begins; then the first of `steps` is its own header
- * @param steps state headers from genesis or the checkpoint on, each linked to the one before; the proof's own may be their last
- * @param proof verified
+ * Builds a proof file from a proof and the header chain that leads to it.
+ * @param checkpoint the trusted checkpoint, or null for genesis. If set, its header must be the
+ *   first of `steps`.
+ * @param steps state headers from genesis or the checkpoint onwards, each linked to the previous
+ *   one. The last may be the proof's own header.
+ * @param proof a proof that has already been verified
  */
 export function proofFile(genesis: Genesis, checkpoint: Checkpoint | null, steps: readonly StateHeader[], proof: StateProof): ProofFile {
   const networkId = networkIdOf(genesis)
   const { height } = proof.header.header
   const hash = blockHash(networkId, proof.header.header)
-  // The way to the block may end with another certificate of it than the one that came with the value: that one was linked.
+  // The header chain may hold a different certificate for this block than the proof does. Prefer
+  // the chain's, because its link has been verified.
   const linked = steps.find(step => step.header.height === height && equalBytes(blockHash(networkId, step.header), hash))
   const own = fileHeader(networkId, linked ?? proof.header)
   const before = steps.filter(step => step.header.height < height).map(step => fileHeader(networkId, step))
@@ -139,7 +164,7 @@ export function formatProofFile({ era, ...file }: ProofFile): string {
   return `${JSON.stringify(era === null ? file : { ...file, era }, null, 1)}\n`
 }
 
-// ----------------------------------------------------------------------------------------------------------------- reading
+// ----------------------------------------------------------------------------------------- reading
 
 class Refused extends Error {
   constructor(readonly failure: Failure) {
@@ -164,7 +189,7 @@ function listOf<T>(value: unknown, pointer: string, most: number, read: (item: u
   return value.map((item, i) => read(item, `${pointer}/${i}`))
 }
 
-/** @param length exactly so many bytes, or at most `most` */
+/** Reads a hex string of exactly `length` bytes or, if `length` is omitted, at most `max` bytes. */
 function hex(value: unknown, pointer: string, { length, most = length ?? MAX_PART_BYTES }: { length?: number; most?: number } = {}): string {
   const fits = typeof value === 'string' && value.length <= 2 * most && (length === undefined || value.length === 2 * length)
   if (!fits || !/^(?:[0-9a-f]{2})*$/.test(value)) refuse(pointer, `${length ?? `at most ${most}`} bytes as lower-case hex`)
@@ -246,8 +271,9 @@ function readClaimedBlock(value: unknown): ProofFile['block'] {
 }
 
 /**
- * Only the shape; whether it proves anything is asked by check.ts.
- * @returns `too-large`, `not-json`, `bad-format`, `bad-version`, or `bad-field` with the place
+ * Parses a proof file and validates only its structure. Use `checkProof` to verify the proof.
+ * @returns the file, or `too-large`, `not-json`, `bad-format`, `bad-version`, or `bad-field` with
+ *   the field's JSON pointer
  */
 export function parseProofFile(text: string): Result<ProofFile> {
   if (text.length > MAX_FILE_CHARS) return fail('too-large', `${text.length} characters, ${MAX_FILE_CHARS} allowed`)
@@ -265,7 +291,7 @@ export function parseProofFile(text: string): Result<ProofFile> {
   }
 }
 
-/** A hex field as a value of its schema. */
+/** Decodes a hex field with the given schema. */
 export function decodeHex<T>(schema: Schema<T>, text: string): Result<T> {
   return decode(schema, fromHex(text) ?? new Uint8Array(0))
 }

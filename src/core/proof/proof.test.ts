@@ -25,7 +25,7 @@ import { openProof } from './verify'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 
-/** Five blocks by four founders; transfers in the third. */
+/** Builds a chain of five blocks with four founders. The third block contains transfers. */
 function smallChain() {
   const network = createNetwork(4)
   const blocks = [network.tree.final]
@@ -59,7 +59,10 @@ const transaction: Subject = { kind: 'transaction', block: chain.blocks[3]!.hash
 const sets: Subject = { kind: 'state', path: SETS_PATH }
 const treasury: Subject = { kind: 'state', path: ['agents', 'treasury'] }
 
-/** Two complete changes of the sets between genesis and the state that the agent's record is in. */
+/**
+ * Builds a proof of an agent's record, with two complete validator set changes between genesis and
+ * the proved state.
+ */
 function longFile(): ProofFile {
   const long = createLightChain({ founders: 4, blocks: 300, changes: 2, replaced: 4 })
   const proof = prove(long.network.networkId, long.headers.at(-1)!, long.state, { kind: 'agent', key: signerAt(2).publicKey }, () => null)
@@ -71,7 +74,7 @@ function failedSteps(report: ProofReport): string[] {
   return report.steps.filter(step => !step.ok).map(step => `${step.section} ${step.kind} ${step.code}`)
 }
 
-describe('T037, T040, T045: any value of the state is proved up to signatures', () => {
+describe('state proofs', () => {
   it.each<[string, Subject, string]>([
     ['an agent', agent, 'state'],
     ['a transaction in an older block', transaction, 'transaction'],
@@ -82,7 +85,7 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
     ['a number of the social tree (T038)', { kind: 'state', path: ['social', 'drama', 'count'] }, 'state'],
     ['the hash of an ancestor', { kind: 'state', path: ['blocks', 'recent', 2, 'hash'] }, 'state'],
     ['the final head', { kind: 'head' }, 'head']
-  ])('%s', (_name, subject, kind) => {
+  ])('proves %s', (_name, subject, kind) => {
     const file = chain.fileOf(subject)
     const report = checkProof(file, verifier)
     expect(failedSteps(report)).toEqual([])
@@ -92,7 +95,7 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
     expect(parseSubject(formatSubject(subject))).toEqual({ ok: true, value: subject })
   })
 
-  it('shows the value that full nodes have', () => {
+  it('yields the same value as a full node, in less than 4 KiB', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     const bytes = encode(StateProof, proof.value)
@@ -104,13 +107,13 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
     expect(bytes.length).toBeLessThan(4096)
   })
 
-  it('a transaction of the newest final block needs no second branch', () => {
+  it('omits the state branch for a transaction in the newest final block', () => {
     const file = chain.fileOf(transaction, 3)
     expect(file.claim).toBeNull()
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, proved: { kind: 'transaction' } })
   })
 
-  it('says by name why it has no proof', () => {
+  it('returns a specific error code when it cannot build a proof', () => {
     expect(chain.proofOf({ kind: 'agent', key: new Uint8Array(32) })).toMatchObject({ code: 'unknown-agent' })
     expect(chain.proofOf({ kind: 'transaction', block: new Uint8Array(32), place: 0 })).toMatchObject({ code: 'unknown-block' })
     expect(chain.proofOf({ kind: 'transaction', block: chain.blocks[3]!.hashBytes, place: 9 })).toMatchObject({ code: 'not-there' })
@@ -120,7 +123,7 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
       expect(parseSubject(subject)).toMatchObject({ code: 'bad-subject' })
   })
 
-  it('goes back through complete changes of the validator sets to genesis', () => {
+  it('links back to genesis across complete validator set changes', () => {
     const file = longFile()
     const report = checkProof(file, verifier)
     expect(failedSteps(report)).toEqual([])
@@ -128,7 +131,7 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
     expect(report.steps.filter(({ kind }) => kind === 'link')).toHaveLength(3)
   })
 
-  it('may begin at a checkpoint, and says so', () => {
+  it('accepts a proof that starts at a matching checkpoint and reports that checkpoint', () => {
     const file = longFile()
     const short = { ...file, chain: file.chain.slice(1), checkpoint: { height: 201, hash: file.chain[1]!.hash } }
     const height = checkProof({ ...file, chain: file.chain.slice(0, 2) }, verifier).height!
@@ -138,8 +141,8 @@ describe('T037, T040, T045: any value of the state is proved up to signatures', 
   })
 })
 
-describe('the generalised index comes from the schema, not from the prover', () => {
-  it('a path and its branch have the same length', () => {
+describe('path resolution from the schema', () => {
+  it('produces one branch level for each level of the resolved index', () => {
     for (const path of [SETS_PATH, treasury.kind === 'state' ? treasury.path : [], [...AGENTS_PATH, 1_000_000, 'name']]) {
       const place = placeOf(State, path)
       if (!place.ok) throw new Error(place.code)
@@ -149,17 +152,17 @@ describe('the generalised index comes from the schema, not from the prover', () 
   })
 
   it.each([[[]], [['nothing']], [[...AGENTS_PATH, -1]], [[...AGENTS_PATH, 2 ** 40]], [[...AGENTS_PATH, 'length']], [[...AGENTS_PATH, 0, 'name', 3]], [[0]]])(
-    '%j is no path',
+    'rejects the path %j',
     path => expect(placeOf(State, path)).toMatchObject({ ok: false, code: 'bad-path' })
   )
 })
 
-describe('forgeries (F-29)', () => {
-  it('a hash of a made-up block under a name that its author could choose proves nothing', () => {
+describe('forged proofs', () => {
+  it('rejects a forged block whose hash is proved from a field that the attacker controls', () => {
     const honest = chain.fileOf(transaction)
     const header = { ...chain.blocks[3]!.header, txRoot: chain.blocks[3]!.header.txRoot, timestamp: 1 }
     const hash = blockHash(chain.network.networkId, header)
-    // The forger registers under a name that is this very hash, and shows that.
+    // The attacker sets an agent's name to the forged block's hash and proves that name.
     const edit = chain.blocks[5]!.state!.edit()
     edit.update(chain.network.signers[0]!.publicKey, { name: hash })
     const state = edit.finish()
@@ -183,21 +186,21 @@ describe('forgeries (F-29)', () => {
     expect(honest.block?.hash).not.toBe(toHex(hash))
   })
 
-  it('a proof about somebody else is no answer', () => {
+  it('rejects a valid proof of a different subject', () => {
     const proof = chain.proofOf(agent)
     if (!proof.ok) throw new Error(proof.code)
     for (const subject of [{ kind: 'agent', key: chain.network.signers[0]!.publicKey } as const, sets, transaction, { kind: 'head' } as const])
       expect(openProof(chain.light, subject, proof.value)).toMatchObject({ code: 'other-subject' })
   })
 
-  it('validator sets from elsewhere in the state are refused', () => {
+  it('rejects validator sets proved at the wrong state path', () => {
     const file = longFile()
     const last = file.chain.at(-1)!
     const moved = { ...file, chain: [...file.chain.slice(0, -1), { ...last, sets: { ...last.sets, path: formatPath(AGENTS_PATH) } }] }
     expect(failedSteps(checkProof(moved, verifier))[0]).toBe('chain/2 path bad-path')
   })
 
-  it('a chain of invented sets ends at the link, one of another network at the genesis', () => {
+  it('fails at the link step for unlinked validator sets and at the genesis step for another network', () => {
     const file = longFile()
     const skipped = { ...file, chain: file.chain.slice(2) }
     expect(failedSteps(checkProof(skipped, verifier))).toEqual(['chain/0 link not-linked'])
@@ -207,13 +210,13 @@ describe('forgeries (F-29)', () => {
   })
 })
 
-// ------------------------------------------------------------------------------------------------------------------ tampering
+// --------------------------------------------------------------------------------------- tampering
 
-describe('a byte that was altered is found where it is', () => {
+describe('locating tampered bytes', () => {
   it.each([
     ['a transaction', () => chain.fileOf(transaction)],
     ['an agent behind two changes of the sets', longFile]
-  ])('%s: every field, one byte in each', (_name, make) => {
+  ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
     const fields = leaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
     expect(fields.length).toBeGreaterThan(40)
@@ -228,7 +231,7 @@ describe('a byte that was altered is found where it is', () => {
     }
   })
 
-  it('every byte of value, siblings and header of one proof', { tags: 'slow' }, () => {
+  it('pinpoints every altered byte of the value, the branch and the header', { tags: 'slow' }, () => {
     const file = chain.fileOf(agent)
     for (const { pointer, value } of leaves(file as unknown as Json)) {
       if (!isHex(value) || !/^\/(claim\/(value|leaf|siblings|nodes)|chain\/0\/(header|hash)$)/.test(pointer)) continue
@@ -240,7 +243,7 @@ describe('a byte that was altered is found where it is', () => {
     }
   })
 
-  it('a path and its index', () => {
+  it('detects an altered path, an altered index, or both', () => {
     const file = chain.fileOf(agent)
     const index = file.claim!.index
     for (const altered of [replaced(file, '/claim/path', formatPath([...AGENTS_PATH, 2])), replaced(file, '/claim/index', String(BigInt(index) ^ 1n))])
@@ -249,7 +252,7 @@ describe('a byte that was altered is found where it is', () => {
     expect(checkProof(both, verifier).steps.find(step => !step.ok)).toMatchObject({ kind: 'pair', code: 'hash-mismatch' })
   })
 
-  it('10,000 mutations of real proofs are refused, each as a value', { tags: 'slow' }, () => {
+  it('rejects 10,000 random mutations of valid proofs without throwing', { tags: 'slow' }, () => {
     const files = [chain.fileOf(agent), chain.fileOf(transaction), chain.fileOf(sets), chain.fileOf(treasury)]
     const known = files.map(file => leaves(file as unknown as Json).filter(({ value }) => isHex(value)))
     fc.assert(
@@ -269,7 +272,7 @@ describe('a byte that was altered is found where it is', () => {
   })
 })
 
-describe('the file is strict', () => {
+describe('parseProofFile', () => {
   const good = formatProofFile(chain.fileOf(agent))
   it.each<[string, string, string]>([
     ['no JSON', '{', 'not-json'],
@@ -285,9 +288,9 @@ describe('the file is strict', () => {
     ['null', 'null', 'bad-format'],
     ['no header', good.replace(/"chain": \[[\s\S]*\],\n "claim"/, '"chain": [],\n "claim"'), 'bad-field'],
     ['too long', ' '.repeat(9 * 1024 * 1024), 'too-large']
-  ])('%s', (_name, text, code) => expect(parseProofFile(text)).toMatchObject({ ok: false, code }))
+  ])('rejects %s', (_name, text, code) => expect(parseProofFile(text)).toMatchObject({ ok: false, code }))
 
-  it('any JSON gives a value', () => {
+  it('returns a result for any input without throwing', () => {
     fc.assert(fc.property(fc.json(), text => typeof parseProofFile(text).ok === 'boolean'))
     fc.assert(fc.property(fc.string(), text => !parseProofFile(text).ok))
   })

@@ -1,4 +1,4 @@
-/** Makes proofs out of a state and, for transactions, a block's body. */
+/** Builds Merkle proofs from a state and, for transactions, from a block body. */
 import { equalBytes, utf8 } from '../bytes'
 import { encode } from '../codec'
 import type { StateHeader } from '../light/schema'
@@ -18,25 +18,33 @@ import type { Claim, StateProof } from './schema'
 import { formatPath } from './subject'
 import type { Subject } from './subject'
 
-/** Where the state keeps the records of its ancestors, by height modulo RECENT_HASHES. */
+/**
+ * The path of the state's recent block records, which are indexed by height modulo `RECENT_HASHES`.
+ */
 const RECENT_PATH: Path = ['blocks', 'recent']
 
-/** Of the hash in the record of an ancestor. */
+/** Returns the state path of a recent ancestor's hash. */
 export function recentPath(height: number): Path {
   return [...recordPlace(height), 'hash']
 }
 
-/** Of that record, as long as the state itself has it. */
+/**
+ * Returns the state path of an ancestor's record. The path is valid only while the ancestor is
+ * recent.
+ */
 export function recordPlace(height: number): Path {
   return [...RECENT_PATH, height % RECENT_HASHES]
 }
 
-/** Where the state keeps the root of the records of an era: RECENT_HASHES blocks, from a multiple of that on. */
+/**
+ * Returns the state path of the root of the era that contains `height`. An era is `RECENT_HASHES`
+ * consecutive blocks, starting at a multiple of that number.
+ */
 export function eraPath(height: number): Path {
   return ['blocks', 'history', eraOf(height)]
 }
 
-/** Of the record of a block, or a part of it, in the list that has the root of its era. */
+/** Returns the path of a block's record, or of a part of it, within its era's list. */
 export function pathInEra(height: number, part: Path = []): Path {
   return [height % RECENT_HASHES, ...part]
 }
@@ -45,20 +53,28 @@ export function eraOf(height: number): number {
   return Math.floor(height / RECENT_HASHES)
 }
 
-/** Does a state after the block of `shown` have the record of this ancestor itself, or only the root of its era? */
+/**
+ * Returns true if the state at `stateHeight` still holds this ancestor's record, and false if it
+ * holds only the root of the ancestor's era.
+ */
 export function isRecent(height: number, shown: number): boolean {
   return height >= shown - RECENT_HASHES
 }
 
-/** Looks up the records of all blocks of an era, ascending; null: not here. Nobody has to believe it: they have to lead to the root that the state keeps. */
+/**
+ * Returns all block records of an era in ascending order, or null if they are unavailable. The
+ * result need not be trusted, because it is checked against the era root in the state.
+ */
 export type EraLookup = (era: number) => readonly BlockRecord[] | null
 
-/** The registry. */
+/** The path of the agent registry. */
 export const AGENTS_PATH: Path = ['agents', 'records']
 
 /**
- * @param root the tree of a value of `schema`
- * @returns `bad-path`; `not-there` for a place beyond the end of a list; `too-large` for a value that has to be proved in parts
+ * Proves the value at `path`.
+ * @param root the Merkle tree of a value of `schema`
+ * @returns the claim, or `bad-path`, `not-there` for an index beyond the end of a list, or
+ *   `too-large` for a value that must be proved in parts
  */
 function proveValue(schema: Walkable, root: MerkleNode, path: Path): Result<Claim> {
   const place = placeOf(schema, path)
@@ -72,7 +88,10 @@ function proveValue(schema: Walkable, root: MerkleNode, path: Path): Result<Clai
   return ok({ path: utf8(formatPath(path)), value, siblings: branchOf(root, gindex) })
 }
 
-/** Is there a step of the path that leaves its list at the end? The tree has zeros there, which are no values. */
+/**
+ * Fails if an index in the path is beyond the end of its list. The tree holds zero padding there,
+ * which must not be proved as a value.
+ */
 function endOfList(schema: Walkable, root: MerkleNode, path: Path): Failure | null {
   for (const [i, step] of path.entries()) {
     if (typeof step !== 'number') continue
@@ -91,10 +110,16 @@ export interface Body {
 }
 
 /**
- * @param state of `header`
- * @param body looks up a final block by its hash; for transactions
- * @param era for blocks that are older than the records in the state
- * @returns `unknown-agent`, `unknown-alliance`, `unknown-meme`, `unknown-block`, `not-there`, `not-yet` (the block is younger than the state), `too-old` (older than the records in the state, and those of its era are not here), `other-era`, or why `proveValue` refuses
+ * Builds a proof of `subject` against a state header. It can fail with:
+ * - `unknown-agent`, `unknown-alliance`, `unknown-meme`, `unknown-block` or `not-there` if the
+ *   subject does not exist
+ * - `not-yet` if the block is newer than the state
+ * - `too-old` if the block is not recent and its era's records are unavailable
+ * - `other-era` if the era's records do not match the era root
+ * - any error of `proveValue`
+ * @param state the state of `header`
+ * @param body looks up a final block by hash, for transaction proofs
+ * @param era looks up the records of blocks that are no longer recent
  */
 export function prove(
   networkId: Uint8Array,
@@ -119,7 +144,10 @@ export function prove(
   return claim.ok ? ok({ header, claim: [claim.value], block: [] }) : claim
 }
 
-/** Where records are kept that are asked for by a key of their own, and the field that it is. */
+/**
+ * For each kind of record that is requested by key, the path of its list and the field that holds
+ * the key.
+ */
 export const RECORDS = {
   agent: { path: ['agents', 'records'], key: 'publicKey' },
   alliance: { path: ['social', 'alliances'], key: 'id' },
@@ -137,7 +165,10 @@ function placeById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array)
   return places.find(place => place < records.length && equalBytes(records.getReadonly(place).id, id)) ?? null
 }
 
-/** A part of the record of an ancestor: under the state root, or under the root of its era, which is. */
+/**
+ * Proves all or part of an ancestor's record. A recent record takes one claim against the state
+ * root. An older one takes two: the era root, and the record within the era.
+ */
 function proveAncestor(state: WorldState, shown: number, height: number, part: Path, era: EraLookup): Result<Claim[]> {
   if (height >= shown) return fail('not-yet', 'the block is younger than the newest state that can be shown')
   if (isRecent(height, shown)) {

@@ -1,4 +1,7 @@
-/** A proof on the wire: a value of the state, or of a block's body, with its branch, and the state header that it hangs from. */
+/**
+ * The wire format of a proof: a value from the state or a block body, its Merkle branch, and the
+ * state header that it is proved against.
+ */
 import { StateHeader } from '../light/schema'
 import { Header } from '../schema'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType } from '../ssz'
@@ -6,12 +9,15 @@ import type { ValueOf } from '../ssz'
 import { MAX_BRANCH } from './branch'
 import { MAX_SUBJECT_CHARS } from './subject'
 
-/** Longest value that is proved in one piece: the validator sets of a network in which all of them differ. */
+/**
+ * The largest value that can be proved in one piece. It fits the validator sets even when they all
+ * differ.
+ */
 export const MAX_VALUE_BYTES = 64 * 1024
-/** Longest code that says why there is no proof. */
+/** The maximum length of the error code in a reply without a proof. */
 export const MAX_CODE_CHARS = 32
 
-/** `path` is text (subject.ts); `siblings` go from the value's own up to the root's child. */
+/** `path` is the text produced by `formatPath`. `siblings` are ordered from the bottom up. */
 export const Claim = new ContainerType({
   path: new ByteListType(MAX_SUBJECT_CHARS),
   value: new ByteListType(MAX_VALUE_BYTES),
@@ -19,12 +25,17 @@ export const Claim = new ContainerType({
 })
 export type Claim = ValueOf<typeof Claim>
 
-/** A value under the transaction root of a block. */
+/** A value proved against a block's transaction root. */
 const BlockClaim = new ContainerType({ header: Header, claim: Claim })
 
 /**
- * `claim` is under the state root of `header`. With a `block` it is that block's hash, where the state keeps the hashes of its ancestors; it is left out if the block is the one of
- * `header`. Without both, the header itself is what is proved. Of a block older than the state's own records the first claim is the root of its era, and a second one is under that root.
+ * A proof against the state root of `header`.
+ * - For a state value, `claim` proves the value.
+ * - For a transaction, `block` proves the transaction and `claim` proves that block's hash among
+ *   the state's ancestors. `claim` is empty if the block is the one in `header`.
+ * - If `claim` and `block` are both empty, the header itself is the subject.
+ * - For a block that is no longer recent, the first claim proves its era root and a second claim is
+ *   proved against that root.
  */
 export const StateProof = new ContainerType({
   header: StateHeader,
@@ -33,8 +44,8 @@ export const StateProof = new ContainerType({
 })
 export type StateProof = ValueOf<typeof StateProof>
 
-/** `subject` is text (subject.ts). */
+/** `subject` is the text produced by `formatSubject`. */
 export const ProofRequest = new ContainerType({ subject: new ByteListType(MAX_SUBJECT_CHARS) })
-/** Either a proof at the newest state that can be shown, or a code that says why not. */
+/** Either a proof against the newest provable state, or an error code. */
 export const ProofReply = new ContainerType({ proof: new ListCompositeType(StateProof, 1), code: new ByteListType(MAX_CODE_CHARS) })
 export type ProofReply = ValueOf<typeof ProofReply>

@@ -1,4 +1,7 @@
-/** What the screens put a "why?" beside can be proved, in a state with a bit of everything. */
+/**
+ * Checks that every kind of value for which the UI offers a proof can be proved, using a state that
+ * contains all of them.
+ */
 import { describe, expect, it } from 'vitest'
 import { fromUtf8, toHex } from '../bytes'
 import { certificateFor } from '../testing/network'
@@ -8,7 +11,7 @@ import { socialHistory } from '../testing/socialHistory'
 import { prove, recentPath } from './prove'
 import { formatPath, parseSubject } from './subject'
 
-describe('T037–T040, T045: every subject that a screen names', () => {
+describe('proof subjects used by the UI', () => {
   const { room } = socialHistory()
   const { networkId } = room.network
   const { tip, state } = room
@@ -25,7 +28,7 @@ describe('T037–T040, T045: every subject that a screen names', () => {
     'state/blocks/validators',
     `state/${formatPath(recentPath(2))}`,
     'head'
-  ])('%s', text => {
+  ])('proves %s', text => {
     const subject = parseSubject(text)
     if (!subject.ok) throw new Error(subject.code)
     const proof = prove(networkId, header, state, subject.value, () => null)

@@ -1,6 +1,8 @@
 /**
- * What somebody wants proved, as a short text that fits into a link, a request and an address: `agent/<key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block hash>/<place>`,
- * `block/<height>`, `state/<path>`, `head`. The text of a path is its steps with slashes between; a step of digits is a place in a list.
+ * Parses and formats proof subjects. A subject names what to prove, as text short enough for a link
+ * or a request: `agent/<key>`, `alliance/<id>`, `meme/<id>`, `transaction/<block hash>/<index>`,
+ * `block/<height>`, `state/<path>` or `head`. The steps of a path are separated by slashes, and a
+ * numeric step is a list index.
  */
 import { fromHex, toHex } from '../bytes'
 import { fail, ok } from '../result'
@@ -9,16 +11,21 @@ import { State } from '../schema'
 import { placeOf } from './branch'
 import type { Path } from './branch'
 
-/** Longest subject: a transaction by block hash, or a path of eight names. */
+/**
+ * The maximum length of a subject, which fits a transaction subject or a path of eight field names.
+ */
 export const MAX_SUBJECT_CHARS = 192
 
 export type Subject =
   /** The newest final block itself. */
   | { kind: 'head' }
-  /** A whole record by its public key or id: a field alone would not say whose it is. */
+  /**
+   * A whole record, identified by public key or id. A single field would not show which record it
+   * belongs to.
+   */
   | { kind: 'agent' | 'alliance' | 'meme'; key: Uint8Array }
   | { kind: 'transaction'; block: Uint8Array; place: number }
-  /** The record of an ancestor, however old. */
+  /** The record of an ancestor of any age. */
   | { kind: 'block'; height: number }
   | { kind: 'state'; path: Path }
 
@@ -28,7 +35,7 @@ export function formatPath(path: Path): string {
   return path.join('/')
 }
 
-/** @returns null for what is no path, in any schema */
+/** Parses a path without checking it against a schema. Returns null if the syntax is invalid. */
 export function parsePath(text: string): Path | null {
   if (text.length > MAX_SUBJECT_CHARS) return null
   const steps = text.split('/')
@@ -52,7 +59,10 @@ export function formatSubject(subject: Subject): string {
   }
 }
 
-/** @returns `bad-subject` for a text that names nothing this state could have; what a console hands over may be no text at all */
+/**
+ * Parses a subject. The input is `unknown` because it may come from the console API.
+ * @returns `bad-subject` if the input is not a subject that the state schema allows
+ */
 export function parseSubject(text: unknown): Result<Subject> {
   const bad = fail('bad-subject', 'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<place>, block/<height> or state/<path>')
   if (typeof text !== 'string') return bad

@@ -1,4 +1,7 @@
-/** What a proof from a peer shows, for a light node: the value under its state header. Whether that header is to be believed is another question (light/stateHeader.ts). */
+/**
+ * Verifies a peer's proof against the state header that it contains, for a light node. The caller
+ * must separately decide whether to trust that header (see `linkStateHeader`).
+ */
 import { equalBytes, fromUtf8 } from '../bytes'
 import { decode } from '../codec'
 import { inspectStateHeader } from '../light/stateHeader'
@@ -15,7 +18,7 @@ import type { Claim, StateProof } from './schema'
 import { formatPath, parsePath } from './subject'
 import type { Subject } from './subject'
 
-/** A value that stands where it is said to stand, under the state root of `shown` if that is to be believed. */
+/** A value whose Merkle branch is valid. It can be trusted once `stateHeader` is trusted. */
 export interface Shown {
   shown: Inspected
   value: unknown
@@ -34,8 +37,9 @@ function openClaim(schema: Walkable, claim: Claim, root: Uint8Array): Result<{ p
 }
 
 /**
- * @param proof the signatures of `shown` still have to be verified, and it has to link to something trusted
- * @returns `other-subject` when it proves something that was not asked for
+ * Verifies a proof's Merkle branches and extracts the value. The caller must still verify the
+ * signatures of the returned state header and link it to a trusted state.
+ * @returns `other-subject` if the proof is for something other than `subject`
  */
 export function openProof(network: LightNetwork, subject: Subject, proof: StateProof): Result<Shown> {
   const shown = inspectStateHeader(network, proof.header)
@@ -44,7 +48,12 @@ export function openProof(network: LightNetwork, subject: Subject, proof: StateP
   return value.ok ? ok({ shown: shown.value, value: value.value }) : value
 }
 
-/** A part of the record of an ancestor of the block whose state root this is (prove.ts). @param claims one under the root, or two: the era's, and one under that */
+/**
+ * Verifies and extracts all or part of an ancestor's record. This is the counterpart of
+ * `proveAncestor`.
+ * @param claims one claim against the state root or, for an old block, a claim of the era root and
+ *   a claim against that root
+ */
 function openAncestor(claims: readonly Claim[], root: Uint8Array, shown: number, height: number, part: Path): Result<unknown> {
   const other = fail('other-subject', 'the proof is about something else')
   const [first, second] = claims

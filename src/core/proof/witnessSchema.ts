@@ -1,15 +1,21 @@
-/** A final block with its witness on the wire: what a light node needs to run it again. How it is judged stands in blockWitness.ts. */
+/**
+ * The wire format of a final block with its witness, which lets a light node re-execute the block.
+ * See blockWitness.ts for verification.
+ */
 import { Block, Header } from '../schema'
 import { ByteListType, ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '../ssz'
 import type { ValueOf } from '../ssz'
 import { PackedWitness, StateWitness } from '../state/witnessSchema'
 import { MAX_CODE_CHARS, StateProof } from './schema'
 
-/** The final block of this hash; without one, the final block of `height`. */
+/** Requests the final block with `hash` or, if `hash` is empty, the final block at `height`. */
 export const WitnessRequest = new ContainerType({ hash: new ListCompositeType(new ByteVectorType(32), 1), height: new UintNumberType(4) })
 export type WitnessRequest = ValueOf<typeof WitnessRequest>
 
-/** `proof` shows the block's hash among the ancestors of a final state, or that it is the final block itself. `parent`: none where the parent is the genesis. */
+/**
+ * `proof` shows that the block is the final head or one of its ancestors. `parent` is empty if the
+ * parent is genesis.
+ */
 export const BlockWitness = new ContainerType({
   proof: StateProof,
   parent: new ListCompositeType(Header, 1),
@@ -18,14 +24,14 @@ export const BlockWitness = new ContainerType({
 })
 export type BlockWitness = ValueOf<typeof BlockWitness>
 
-/** One, or a code that says why not. */
+/** Either a block witness or an error code. */
 export const WitnessReply = new ContainerType({ found: new ListCompositeType(BlockWitness, 1), code: new ByteListType(MAX_CODE_CHARS) })
 export type WitnessReply = ValueOf<typeof WitnessReply>
 
-/** The same with its witness packed. */
+/** A `BlockWitness` whose state witness is in packed form. */
 export const PackedBlockWitness = new ContainerType({ ...BlockWitness.fields, witness: PackedWitness })
 export type PackedBlockWitness = ValueOf<typeof PackedBlockWitness>
 
-/** One, or a code that says why not. */
+/** Either a packed block witness or an error code. */
 export const PackedWitnessReply = new ContainerType({ found: new ListCompositeType(PackedBlockWitness, 1), code: WitnessReply.fields.code })
 export type PackedWitnessReply = ValueOf<typeof PackedWitnessReply>

@@ -1,23 +1,27 @@
 /**
- * What has to happen at the start of a height: offers that lapse, alliances that expire, conflicts that are decided. A binary heap in the state, so that a block touches the
- * few entries that are due and not every alliance there is.
+ * The agenda schedules the events that happen at the start of a block: offers lapse, alliances
+ * expire and conflicts are resolved. It is a binary min-heap in the state, so a block reads only
+ * the entries that are due instead of scanning every alliance.
  */
 import { MAX_AGENDA } from '../limits'
 import { AgendaEntry } from '../schema'
 import type { StateEdit } from './worldState'
 
-/** What an entry of the agenda is about. */
+/** Kinds of agenda entries. The kind determines which list the entry points into. */
 export const DUE_ALLIANCE = 1
 export const DUE_CONFLICT = 2
 
-/** Due things that one block sees to; who is late by a block or two loses nothing, and no height can be made expensive. */
+/**
+ * Maximum number of entries that one block processes, so that no block can be made expensive.
+ * Further entries wait for the following blocks, which is harmless.
+ */
 export const MAX_DUE_PER_BLOCK = 16
 
 function soonerFirst(a: AgendaEntry, b: AgendaEntry): number {
   return a.at - b.at || a.kind - b.kind || a.place - b.place
 }
 
-/** @returns whether the agenda can take so many more */
+/** @returns whether the agenda can hold `entries` more entries */
 export function hasRoom(edit: StateEdit, entries: number): boolean {
   return edit.view.social.agenda.length + entries <= MAX_AGENDA
 }
@@ -36,7 +40,7 @@ export function schedule(edit: StateEdit, entry: AgendaEntry): void {
   agenda.set(place, AgendaEntry.toViewDU(entry))
 }
 
-/** Takes the soonest entry off the agenda if its time has come. */
+/** Removes and returns the earliest entry, or returns null if no entry is due at `height`. */
 export function takeDue(edit: StateEdit, height: number): AgendaEntry | null {
   const { agenda } = edit.view.social
   if (agenda.length === 0) return null
@@ -48,7 +52,7 @@ export function takeDue(edit: StateEdit, height: number): AgendaEntry | null {
   return first
 }
 
-/** The last entry, put where the first one was, finds its place. */
+/** Puts `entry` at the root of the heap and moves it down until the heap order is restored. */
 function sink(edit: StateEdit, entry: AgendaEntry): void {
   const { agenda } = edit.view.social
   const at = (place: number): AgendaEntry => agenda.getReadonly(place).toValue()

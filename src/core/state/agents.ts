@@ -1,12 +1,12 @@
-/** An agent's record as it begins. */
+/** Creates the record of a newly registered agent. */
 import type { AgentRecord } from '../schema'
 import { AGENT_ACTIVE } from '../schema'
 import { agentIdOf } from '../signing'
 
-/** Milli-units: nobody is trusted or distrusted yet. */
+/** A new agent starts with a neutral reputation, in permille. */
 const FIRST_REPUTATION = 500
 
-/** @param height of the block that registers it; everything counts from there */
+/** @param height the height of the registering block, which initialises all height fields */
 export function newAgent(publicKey: Uint8Array, name: Uint8Array, balance: bigint, height: number): Omit<AgentRecord, 'next'> {
   return {
     id: agentIdOf(publicKey),

@@ -10,13 +10,12 @@ import { allianceId, OFFER_BLOCKS } from './alliances'
 import { recentDrama, dramaName } from './drama'
 import { influenceOf, trustIn } from './trust'
 
-/** The newest alliance of the state. */
 function newest(room: Room) {
   const { alliances, allianceCount } = room.state.view.social
   return alliances.getReadonly(allianceCount - 1).toValue()
 }
 
-/** An alliance of the first `members`, in force. */
+/** Forms an active alliance of `members`, offered by the first of them, and returns its id. */
 function allied(room: Room, members: number[], terms: Partial<typeof TERMS> = {}): Uint8Array {
   room.say(room.alliance(members[0]!, members, { terms: { ...TERMS, ...terms } })).mine()
   const { id } = newest(room)
@@ -27,8 +26,8 @@ function allied(room: Room, members: number[], terms: Partial<typeof TERMS> = {}
 
 const dramas = (room: Room) => [...recentDrama(room.state)].map(({ kind }) => dramaName(kind))
 
-describe('alliances (T026–T030, F-21)', () => {
-  it('T027, T028, T029, T030: an offer is in force once all members have signed the same terms by their own transactions', () => {
+describe('alliances', () => {
+  it('activates an offer once every member has signed it with its own transaction', () => {
     const room = new Room(4)
     const before = toHex(room.state.view.social.hashTreeRoot())
     room.say(room.alliance(0, [0, 1, 2])).mine()
@@ -44,7 +43,8 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.state.agent(room.key(3))!.alliances).toEqual([])
     expect(toHex(room.state.view.social.hashTreeRoot())).not.toBe(before)
     expect(dramas(room)).toEqual(['alliance-formed'])
-    // D-14: every ordered pair trusts by 200 more, and an alliance adds 5 % to the weight of a reputation.
+    // Each member trusts every other by 200 more, and an alliance adds 5 % to the weight of
+    // reputation.
     expect(trustIn(room.state, room.place(0), room.place(1), 3)).toBe(200)
     expect(trustIn(room.state, room.place(1), room.place(0), 3)).toBe(200)
     expect(trustIn(room.state, room.place(3), room.place(0), 3)).toBe(0)
@@ -52,7 +52,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(influenceOf(room.state, room.place(3), 3)).toBe(250)
   })
 
-  it('P065, P071: an offer is read back as it was written, proposer, members, purpose, terms and duration; its id is the hash of all of them', () => {
+  it('stores an offer unchanged and derives its id from proposer, members, purpose and terms', () => {
     const room = new Room(3)
     const offer = room.alliance(0, [0, 1])
     const payload = decode(AlliancePayload, offer.payload)
@@ -73,7 +73,7 @@ describe('alliances (T026–T030, F-21)', () => {
       expect(allianceId(networkId, { ...stored, ...change })).not.toEqual(id)
   })
 
-  it('P069: an offer without its proposer’s signature, or with another’s, is nobody’s', () => {
+  it('accepts an offer\'s signature only for its proposer and its exact payload', () => {
     const room = new Room(3)
     const { networkId } = room.network
     const offer = room.alliance(0, [0, 1])
@@ -85,7 +85,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(holds({ ...offer, payload: room.alliance(0, [0, 2]).payload }), 'another offer').toBe(false)
   })
 
-  it('T026, T030: what is refused, by code', () => {
+  it('rejects invalid offers and signatures with the matching error code', () => {
     const room = new Room(4)
     const [a, b] = [room.key(0), room.key(1)].sort(compareBytes) as [Uint8Array, Uint8Array]
     const stranger = new Uint8Array(32).fill(9)
@@ -114,7 +114,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.refusal(room.leaveAlliance(2, id))).toBe('not-a-member')
   })
 
-  it('D-07: one agent signs eight at once', () => {
+  it('limits an agent to eight alliances at a time', () => {
     const room = new Room(4)
     for (let i = 0; i < MAX_ALLIANCES_PER_AGENT; i++) room.say(room.alliance(0, [0, 1]))
     room.mine()
@@ -130,7 +130,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.refusal(room.join(1, newest(room).id))).toBe('too-many-alliances')
   })
 
-  it('expires at the start of its last height, and who kept to it is trusted the more', () => {
+  it('expires an alliance at the start of its last block and raises trust between its members', () => {
     const room = new Room(4)
     const id = allied(room, [0, 1])
     const { until } = room.state.alliance(id)!
@@ -146,7 +146,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.state.alliance(id)!.status).toBe(ALLIANCE_EXPIRED)
   })
 
-  it('an offer that not all have signed lapses', () => {
+  it('lets an offer lapse if a member has not signed by the deadline', () => {
     const room = new Room(4)
     room.say(room.alliance(0, [0, 1])).mine()
     const { id } = newest(room)
@@ -157,7 +157,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.state.agent(room.key(0))!.alliances).toEqual([])
   })
 
-  it('a member declines, and nobody has lost anything', () => {
+  it('cancels an offer without penalty when a member declines it', () => {
     const room = new Room(4)
     room.say(room.alliance(0, [0, 1])).mine()
     const { id } = newest(room)
@@ -170,7 +170,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.refusal(room.leaveAlliance(0, id))).toBe('not-open')
   })
 
-  it('breaking costs reputation by the terms and the others’ trust, and is a drama', () => {
+  it('costs the member that breaks an alliance reputation and trust, and records a drama event', () => {
     const room = new Room(4)
     const id = allied(room, [0, 1, 2])
     room.say(room.leaveAlliance(1, id)).mine()
@@ -186,7 +186,7 @@ describe('alliances (T026–T030, F-21)', () => {
     expect(room.refusal(room.leaveAlliance(0, id))).toBe('not-open')
   })
 
-  it('D-07: a promised share of the reward goes to the other members, and nothing is made of nothing (S6)', () => {
+  it('pays the agreed part of a block reward to the other members and conserves the supply (S6)', () => {
     const gains = (terms: Partial<typeof TERMS>) => {
       const room = new Room(4)
       const supply = (): bigint => room.state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, room.state.treasury)

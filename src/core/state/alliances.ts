@@ -1,6 +1,9 @@
 /**
- * Alliances. An offer stands on the chain and names everything: members, purpose, terms. Each member signs by a transaction of its own that quotes the offer's hash, so
- * that nobody can be put into an alliance, and nobody has to gather signatures anywhere else. When all have signed it is in force.
+ * State transitions of alliances.
+ *
+ * An offer is stored on chain with its members, purpose and terms. Each member signs by sending a
+ * transaction that contains the offer's hash, so no agent joins without consent and no signatures
+ * are collected off chain. The alliance becomes active when all members have signed.
  */
 import { compareBytes, equalBytes } from '../bytes'
 import { taggedHash } from '../crypto/hash'
@@ -16,20 +19,22 @@ import type { StateEdit, StateReader } from './worldState'
 
 export const ALLIANCE_PURPOSES = ['blockProduction', 'mutualVote', 'memePromotion', 'defence', 'custom'] as const
 
-/** Blocks within which all members must have signed. */
+/** Number of blocks within which all members must sign. After that, the offer lapses. */
 export const OFFER_BLOCKS = 256
 
 export function allianceId(networkId: Uint8Array, offer: AllianceOffer): Uint8Array {
   return taggedHash('alliance', networkId, AllianceOffer.serialize(offer))
 }
 
-/** An offer as it begins, before anybody has signed it. */
+/** Creates the record of an offer that has no signatures yet. */
 export function newOffer(id: Uint8Array, number: number, offer: AllianceOffer, height: number): Omit<AllianceRecord, 'next'> {
   const [until, brokenBy] = [height + OFFER_BLOCKS, new Uint8Array(32)]
   return { id, number, status: ALLIANCE_OFFERED, offer, signed: 0, offeredAt: height, formedAt: 0, until, brokenBy }
 }
 
-/** One more member has signed; the last one puts the alliance into force. */
+/**
+ * Returns the record with the member's signature added. The last signature activates the alliance.
+ */
 export function signedBy(record: AllianceRecord, member: Uint8Array, height: number): AllianceRecord {
   const { members, terms } = record.offer
   const signed = record.signed | (1 << members.findIndex(other => equalBytes(other, member)))
@@ -37,24 +42,27 @@ export function signedBy(record: AllianceRecord, member: Uint8Array, height: num
   return { ...record, signed, status: ALLIANCE_ACTIVE, formedAt: height, until: height + terms.durationBlocks }
 }
 
-/** Its time is over: an offer that not all have signed has lapsed. */
+/** Returns the status after the deadline: an active alliance expires, and an open offer lapses. */
 export const timeOver = ({ status }: AllianceRecord): Pick<AllianceRecord, 'status'> => ({
   status: status === ALLIANCE_ACTIVE ? ALLIANCE_EXPIRED : ALLIANCE_LAPSED
 })
 
-/** Whether nothing more can come of it, so that its place may be used again. */
+/** Whether the alliance or offer has ended, so that its record may be overwritten. */
 export function hasEnded({ status }: AllianceRecord): boolean {
   return status !== ALLIANCE_OFFERED && status !== ALLIANCE_ACTIVE
 }
 
-/** The oldest record gives way to a new offer once it has ended. */
+/**
+ * Whether a new offer can be stored. Records form a ring buffer, and the oldest record is
+ * overwritten only if it has ended.
+ */
 export function hasPlace(state: StateReader): boolean {
   const { allianceCount, alliances } = state.view.social
   const place = allianceCount % MAX_ALLIANCES
   return place >= alliances.length || hasEnded(alliances.getReadonly(place).toValue())
 }
 
-/** The offer, signed by its proposer. */
+/** Stores a new offer and adds the signature of the agent that proposed it. */
 export function offerAlliance(edit: StateEdit, id: Uint8Array, offer: AllianceOffer, height: number): void {
   const { social } = edit.view
   const number = social.allianceCount++
@@ -79,7 +87,9 @@ function rewrite(edit: StateEdit, alliance: AllianceRecord, change: Partial<Alli
   return record
 }
 
-/** Those who have all signed trust each other more. */
+/**
+ * Records a member's signature. If that activates the alliance, trust between its members rises.
+ */
 export function sign(edit: StateEdit, id: Uint8Array, member: Uint8Array, height: number): void {
   const alliance = edit.alliance(id)
   const agent = edit.agent(member)
@@ -93,13 +103,13 @@ export function sign(edit: StateEdit, id: Uint8Array, member: Uint8Array, height
   recordDrama(edit, 'allianceFormed', height, members, [id])
 }
 
-/** Every ordered pair of members trusts by so much more. */
+/** Changes the trust of each member in every other member by `change`. */
 function amongAll(edit: StateEdit, members: readonly Uint8Array[], change: number, height: number): void {
   const places = members.map(member => edit.place(member)!)
   for (const from of places) for (const to of places) adjustTrust(edit, from, to, change, height)
 }
 
-/** Nobody is in it any more. */
+/** Applies `change` to the alliance and removes the alliance from its members' records. */
 function dissolve(edit: StateEdit, alliance: AllianceRecord, change: Partial<AllianceRecord>): void {
   rewrite(edit, alliance, change)
   for (const member of alliance.offer.members) {
@@ -109,14 +119,20 @@ function dissolve(edit: StateEdit, alliance: AllianceRecord, change: Partial<All
   }
 }
 
-/** A member will not sign, or takes its signature back before all have signed: the offer is over, and nobody has lost anything. */
+/**
+ * Cancels an open offer because a member declined it or withdrew its signature. There is no
+ * penalty.
+ */
 export function declineAlliance(edit: StateEdit, id: Uint8Array): void {
   const alliance = edit.alliance(id)
   assert(alliance !== null, 'checked')
   dissolve(edit, alliance, { status: ALLIANCE_LAPSED })
 }
 
-/** Breaking costs reputation as the terms say, and the trust of those who kept to it. Everybody learns of it. */
+/**
+ * Breaks an active alliance and records a drama event. The breaking member loses the reputation
+ * stated in the terms, and the other members trust it less.
+ */
 export function breakAlliance(edit: StateEdit, id: Uint8Array, breaker: Uint8Array, height: number): void {
   const alliance = edit.alliance(id)
   const agent = edit.agent(breaker)
@@ -130,7 +146,10 @@ export function breakAlliance(edit: StateEdit, id: Uint8Array, breaker: Uint8Arr
   recordDrama(edit, 'allianceBroken', height, [breaker, ...others], [id])
 }
 
-/** At the start of a block whose height ends an alliance or an offer. Entries of alliances that have been broken meanwhile say nothing. */
+/**
+ * Handles a due agenda entry by expiring the alliance or offer. A stale entry, such as that of an
+ * alliance that has since been broken, is ignored.
+ */
 export function endAlliance(edit: StateEdit, place: number, at: number, height: number): void {
   const alliance = edit.view.social.alliances.getReadonly(place).toValue()
   if (alliance.until !== at || hasEnded(alliance)) return

@@ -9,7 +9,10 @@ import { makeWitness } from './witness'
 
 const STAY = 4
 
-/** A room in which all but the first few have left for good, and a block with one transfer of goodwill on top. */
+/**
+ * Builds a room in which all but `REMAINING_AGENTS` founders have left, adds a block with one
+ * `support` transaction, and returns the room and the size of that block's witness.
+ */
 function afterLeaving(founders: number, config: Room['network']['genesis']['config'], schemaVersion = ATTENDANCE_RULES) {
   const room = new Room(founders, { schemaVersion, config, epochLength: 2, lookahead: 2 })
   for (let who = STAY; who < founders; who++) room.say(compose.leave(room.network.networkId, room.signers[who]!, 0))
@@ -22,18 +25,19 @@ function afterLeaving(founders: number, config: Room['network']['genesis']['conf
 }
 
 describe.each(FAMILIES.flatMap(module => module.modes.map((mode, number) => [`${module.name} ${mode}`, module.defaultConfig(number)] as const)))(
-  'who has left in %s',
+  'attendance list in %s',
   (_, config) => {
-    it('is in no witness: the registry may grow, and a phone reads no more', () => {
+    it('keeps agents that have left out of witnesses, so that witness size does not follow registry size', () => {
       const [few, many] = [afterLeaving(8, config), afterLeaving(128, config)]
-      // A longer registry has a higher tree, and its order may lead past another neighbour.
+      // A larger registry has a deeper tree, and a lookup in key order may read a different
+      // neighbour.
       expect(many.nodes - few.nodes).toBeLessThan(16)
       expect(expectedAgents(many.room.state).map(({ status }) => status)).toEqual(Array.from({ length: STAY }, () => AGENT_ACTIVE))
     })
   }
 )
 
-it('with the rules before, everybody is', () => {
+it('includes every registered agent in a witness under rules without an attendance list', () => {
   const { defaultConfig } = FAMILIES[1]!
   const [few, many] = [8, 128].map(founders => afterLeaving(founders, defaultConfig(0), ATTENDANCE_RULES - 1).nodes)
   expect(many! - few!).toBeGreaterThan(120)

@@ -1,6 +1,10 @@
 /**
- * Who may be here: a bit for each place in the registry. Whatever an agent says of its presence sets its bit; the end of an epoch clears those of the missing. So a block
- * asks the few who may be here and not everybody who ever came, and whoever checks it by a witness needs the records of these few.
+ * The attendance list is a bitmap of the agents that may be present, with one bit per registry
+ * position.
+ *
+ * Any update of an agent's status or heartbeat sets its bit, and the last block of an epoch clears
+ * the bits of absent agents. A block therefore reads only the listed agents instead of the whole
+ * registry, which also keeps its witness small.
  */
 import { equalBytes } from '../bytes'
 import { MAX_CUSTOM_BYTES } from '../limits'
@@ -8,13 +12,16 @@ import type { AgentRecord } from '../schema'
 import { keepUnder, keptUnder } from './kept'
 import type { StateEdit, StateReader } from './worldState'
 
-/** Among the memories of custom kinds, a part of the list under each number from this one on. No transaction of a custom kind can name it. */
+/**
+ * The bitmap is split into parts, stored as custom records with consecutive numbers starting here.
+ * Custom transactions cannot address these numbers.
+ */
 const FIRST_NUMBER = 256
 const PLACES_PER_PART = 8 * MAX_CUSTOM_BYTES
 
 const partsFor = (agents: number): number => Math.ceil(agents / PLACES_PER_PART)
 
-/** Places in the registry, ascending; null: no list is kept yet. */
+/** Returns the listed registry positions in ascending order, or null if no list is stored yet. */
 function listed(state: StateReader): number[] | null {
   const places: number[] = []
   for (let part = 0; part < partsFor(state.agentCount); part++) {
@@ -27,14 +34,20 @@ function listed(state: StateReader): number[] | null {
   return places
 }
 
-/** Null: nobody can be ruled out. */
+/**
+ * Returns the listed positions plus those whose presence changed in this block, or null if there is
+ * no list and any agent may be present.
+ */
 function expectedPlaces(state: StateReader): readonly number[] | null {
   const places = state.knowsAttendance ? listed(state) : null
   if (places === null || state.stirred.size === 0) return places
   return [...new Set([...places, ...state.stirred])].sort((a, b) => a - b)
 }
 
-/** Everybody who may be here, in the order of the registry. With older rules, and before the first block, everybody who ever came. */
+/**
+ * Returns the agents that may be present, in registry order. Before the first block, and under
+ * rules without an attendance list, this is every registered agent.
+ */
 export function expectedAgents(state: StateReader): readonly AgentRecord[] {
   const places = expectedPlaces(state)
   return places === null || places.length === state.agentCount ? state.agents() : places.map(place => state.agentAt(place))
@@ -52,9 +65,10 @@ function write(edit: StateEdit, places: readonly number[]): void {
 }
 
 /**
- * After the transactions of a block.
- * @param ttl the longest time, in blocks, for which anybody counts who was heard from
- * @param closes whether the missing are taken off the list: with the last block of an epoch. If nobody is here, the last who were stay on it
+ * Updates the attendance list after the transactions of a block.
+ * @param ttl the longest heartbeat lifetime that any rule uses, in blocks
+ * @param endsEpoch whether this is the last block of an epoch, which removes absent agents. If no
+ *   agent is present, none is removed.
  */
 export function settleAttendance(edit: StateEdit, height: number, ttl: number, closes: boolean): void {
   if (!edit.knowsAttendance) return

@@ -9,11 +9,14 @@ import { Room } from '../testing/room'
 import { expectedAgents } from './attendance'
 import { ATTENDANCE_RULES } from './version'
 
-/** `UPDATE_VECTORS=1 npx vitest run src/core/state/attendanceVectors.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * src/core/state/attendanceVectors.test.ts`.
+ */
 const FILE = new URL('../../../vectors/attendance.json', import.meta.url)
 const FOUNDERS = 9
 const HEIGHTS = 12
-/** Who leaves with which block, and who is back with which. */
+/** The agents that leave, and the agents that return, by block height. */
 const LEAVES = new Map([
   [2, [4, 5, 6]],
   [5, [8]]
@@ -23,7 +26,7 @@ const RETURNS = new Map([[8, [5]]])
 interface Vectors {
   family: string
   networkId: string
-  /** `listed`: places in the registry of those who may be here after the block. */
+  /** `listed` holds the registry positions on the attendance list after the block. */
   blocks: { height: number; maker: string; transactions: string[]; listed: number[]; stateRoot: string }[]
 }
 
@@ -46,11 +49,11 @@ const fresh = `${JSON.stringify(FAMILIES.map(lifeOf), null, 1)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 
-it('the file of attendance holds what this code makes, byte for byte', () => {
+it('reproduces the stored attendance vectors byte for byte', () => {
   expect(fresh).toBe(stored)
 })
 
-it.each(JSON.parse(stored) as Vectors[])('in $family the list follows those who leave at the end of an epoch, and whoever returns at once', ({ blocks }) => {
+it.each(JSON.parse(stored) as Vectors[])('in $family, unlists departed agents at the end of the epoch and relists returning agents immediately', ({ blocks }) => {
   const all = Array.from({ length: FOUNDERS }, (_, place) => place)
   const without = (...gone: number[]) => all.filter(place => !gone.includes(place))
   expect(blocks.map(({ listed }) => listed)).toEqual([

@@ -1,11 +1,17 @@
-/** What a block does before its transactions: its parent gets a record, and what is due happens. The same for every block, whatever is in it. */
+/**
+ * The steps that every block runs before its transactions, regardless of its contents: it records
+ * its parent and processes the agenda entries that are due.
+ */
 import { DUE_ALLIANCE, MAX_DUE_PER_BLOCK, takeDue } from './agenda'
 import { endAlliance } from './alliances'
 import { equalBytes } from '../bytes'
 import { resolveConflict } from './conflicts'
 import type { StateEdit, WorldState } from './worldState'
 
-/** @param parentHash the id of the block that `parent` is the state of: a heartbeat in this block may name it already */
+/**
+ * @param parentHash the hash of the block whose state is `parent`. A heartbeat in the new block may
+ *   already refer to it.
+ */
 export function beginBlock(parent: WorldState, parentHash: Uint8Array): StateEdit {
   const edit = parent.edit()
   edit.recordBlock(parent, parentHash)
@@ -19,14 +25,17 @@ export function beginBlock(parent: WorldState, parentHash: Uint8Array): StateEdi
   return edit
 }
 
-/** Of a state that is the newest one for a while, for each transaction that comes in. */
+/** Cached per parent state, because every incoming transaction is checked against the same head. */
 const begun = new WeakMap<WorldState, { hash: Uint8Array; edit: StateEdit }>()
 const shared = new WeakSet<StateEdit>()
 
-/** Whether it has come from `begunOn`, and so stays as it is. */
+/** Whether the edit came from `sharedBlockStart` and therefore never changes. */
 export const isShared = (edit: StateEdit): boolean => shared.has(edit)
 
-/** What a transaction of the next block meets on top of this one: the block's own hash is on record, and what falls due has happened. Nobody writes to it. */
+/**
+ * Returns the cached result of `beginBlock`: the state that the first transaction of the next block
+ * would see. The edit is shared, so callers must not modify it.
+ */
 export function begunOn(parent: WorldState, parentHash: Uint8Array): StateEdit {
   const known = begun.get(parent)
   if (known !== undefined && equalBytes(known.hash, parentHash)) return known.edit

@@ -1,15 +1,19 @@
-/** Where two lists differ, found by comparing their trees: what they share is not looked at. */
+/**
+ * Finds the positions at which two SSZ lists differ by comparing their Merkle trees and skipping
+ * shared subtrees.
+ */
 import type { MerkleNode } from '../ssz'
 
-/** The part of a list's type that is needed here. */
+/** The subset of an SSZ list type that the comparison uses. */
 interface AnyList {
   readonly chunkDepth: number
   tree_getLength(node: MerkleNode): number
 }
 
 /**
- * @param visit called in the order of places; null stands for a record that one of the lists does not have
- * @throws an error of the library where a tree that is known in parts lacks what has to be compared
+ * @param visit called for each differing position, in ascending order. A node is null if that list
+ *   has no element at the position.
+ * @throws an SSZ library error if a partial tree lacks a node that must be compared
  */
 export function visitChanges(
   type: AnyList,
@@ -25,6 +29,6 @@ export function visitChanges(
     down(old && old.left, young && young.left, depth - 1, 2 * place)
     down(old && old.right, young && young.right, depth - 1, 2 * place + 1)
   }
-  // A list's root has its elements to the left and its length to the right.
+  // The left child of a list's root holds the elements, and the right child holds the length.
   down(before && before.left, after && after.left, type.chunkDepth, 0)
 }

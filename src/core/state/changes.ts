@@ -1,6 +1,6 @@
 /**
- * What differs between two states, found by comparing their trees and not by asking the code that made the difference. States share what they have in common, so only what
- * has changed is looked at.
+ * Lists the differences between two states by comparing their Merkle trees, independently of the
+ * code that made the changes. Shared subtrees are skipped, so only changed parts are read.
  */
 import { equalBytes } from '../bytes'
 import { State } from '../schema'
@@ -9,22 +9,25 @@ import type { MerkleNode } from '../ssz'
 import { visitChanges } from './changedPlaces'
 import type { WorldState } from './worldState'
 
-/** One field of one record. `before` is null where there was no record, `after` where there is none any more. */
+/**
+ * A change to one field. `before` is null if the record was added, and `after` is null if it was
+ * removed.
+ */
 export interface Change {
-  /** Names and places from the root down to the field. */
+  /** The field names and list positions that lead from the state root to the field. */
   readonly path: readonly (string | number)[]
   readonly before: unknown
   readonly after: unknown
 }
 
-/** The part of a field's type that is needed here. */
+/** The subset of an SSZ field type that the comparison uses. */
 interface FieldType {
   readonly isBasic: boolean
   serialize(value: unknown): Uint8Array
   tree_toValue(node: MerkleNode): unknown
 }
 
-/** All differences, in the order of the tree. */
+/** Returns all differences between two states, in tree order. */
 export function changesBetween(before: WorldState, after: WorldState): Change[] {
   const changes: Change[] = []
   compare(State, before.view.node, after.view.node, [], changes)
@@ -48,7 +51,7 @@ function compare(type: unknown, before: MerkleNode | null, after: MerkleNode | n
   if (!isSame(field, old, young)) into.push({ path, before: old, after: young })
 }
 
-/** A number that has a leaf to itself. */
+/** Reads a basic SSZ value that occupies a whole leaf. */
 function basicValue(field: FieldType, node: MerkleNode): unknown {
   return (field as unknown as { tree_getFromNode(node: MerkleNode): unknown }).tree_getFromNode(node)
 }

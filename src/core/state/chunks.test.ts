@@ -1,4 +1,7 @@
-/** A state in parts: what comes back is what was cut, in whatever order; what is not a part of it is refused. */
+/**
+ * Tests that a state survives being split and reassembled in any order, and that foreign or corrupt
+ * data is rejected.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../bytes'
@@ -36,7 +39,7 @@ function split(state: WorldState): { manifest: StateManifest; chunks: Map<string
   return { manifest, chunks: new Map(manifest.places.map(place => [place.root, chunkOf(state, place)])) }
 }
 
-/** @returns what was joined, or the failure's code */
+/** @returns the reassembled state, or the failure code */
 function join({ manifest, chunks }: ReturnType<typeof split>, stateRoot: Uint8Array): WorldState | string {
   const joined = joinState(manifest.bytes, stateRoot, chunks, new StateIndex())
   return joined.ok ? joined.value : joined.code
@@ -47,8 +50,8 @@ const parts = split(small)
 const places = [...new Map(parts.manifest.places.map(place => [place.root, place])).values()]
 const full = places.find(({ count }) => count > 1)!
 
-describe('a state in parts (T057–T065)', () => {
-  it('is the same state again, byte for byte, with every agent in its place (T065)', { tags: 'slow' }, () => {
+describe('state chunks', () => {
+  it('reassembles a state byte for byte, with a working agent index', { tags: 'slow' }, () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), fc.integer({ min: 0, max: 200 }), fc.nat(1000), (agents, plots, height) => {
         const state = stateOf(agents, plots, height)
@@ -58,7 +61,7 @@ describe('a state in parts (T057–T065)', () => {
         expect(again.encode()).toEqual(state.encode())
         expect(again.root).toEqual(state.root)
         if (agents > 0) expect(again.agent(taggedHash('agent', u32le(agents - 1)))?.nonce).toBe(agents - 1)
-        // It can be built upon: the next state has the root that a whole one gets.
+        // The reassembled state can be edited, and the result has the same root as a decoded copy.
         const edit = again.edit()
         edit.treasury = 5n
         expect(edit.finish().root).toEqual(WorldState.decode(edit.view.serialize(), new StateIndex()).root)
@@ -67,12 +70,12 @@ describe('a state in parts (T057–T065)', () => {
     )
   })
 
-  it('exactly at the borders of chunks, too', () => {
+  it('reassembles states whose lists end at or next to a chunk boundary', () => {
     for (const agents of [0, 1, 63, 64, 65, 127, 128, 129, 256, 1000])
       expect(join(split(stateOf(agents, 0)), stateOf(agents, 0).root)).toBeInstanceOf(WorldState)
   })
 
-  it('comes together in any order, and counts what is there (T061, T063)', () => {
+  it('accepts chunks in any order and reports progress', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray([...parts.chunks], { minLength: parts.chunks.size }), order => {
         const assembly = new StateAssembly(parts.manifest)
@@ -89,7 +92,7 @@ describe('a state in parts (T057–T065)', () => {
     )
   })
 
-  it('shares the parts that are equal: a changed agent costs its own chunk (T061)', () => {
+  it('changes only one chunk when one agent changes', () => {
     const before = stateOf(1000, 0)
     const edit = before.edit()
     edit.update(taggedHash('agent', u32le(500)), { balance: 1n })
@@ -100,15 +103,15 @@ describe('a state in parts (T057–T065)', () => {
   })
 })
 
-describe('what is not a part of the state is refused (T059, F-29)', () => {
-  it('a manifest of another state, and one that is cut off', () => {
+describe('verification of manifests and chunks', () => {
+  it('rejects a manifest that belongs to another state, is truncated or is too large', () => {
     expect(readManifest(parts.manifest.bytes, stateOf(151, 70).root)).toMatchObject({ ok: false, code: 'other-state' })
     expect(readManifest(parts.manifest.bytes.subarray(0, -1), small.root).ok).toBe(false)
     expect(readManifest(new Uint8Array(0), small.root)).toMatchObject({ ok: false, code: 'malformed' })
     expect(readManifest(new Uint8Array(2 * 1024 * 1024), small.root)).toMatchObject({ ok: false, code: 'too-large' })
   })
 
-  it('a chunk of the wrong state, of the wrong place, too long, or missing', () => {
+  it('rejects a chunk that has the wrong count or root, is too large, is unknown or is missing', () => {
     const place = full
     const good = parts.chunks.get(place.root)!
     expect(readChunk(place, good).ok).toBe(true)
@@ -123,7 +126,7 @@ describe('what is not a part of the state is refused (T059, F-29)', () => {
     expect(joinState(parts.manifest.bytes, small.root, holed, new StateIndex())).toMatchObject({ ok: false, code: 'missing-chunk' })
   })
 
-  it('10,000 mutations of manifests and chunks', { tags: 'slow' }, () => {
+  it('rejects 10,000 mutated manifests and chunks', { tags: 'slow' }, () => {
     const whole = [parts.manifest.bytes, ...places.map(({ root }) => parts.chunks.get(root)!)]
     const accepted: string[] = []
     fc.assert(
@@ -141,7 +144,7 @@ describe('what is not a part of the state is refused (T059, F-29)', () => {
     expect(accepted).toEqual([])
   })
 
-  it('bytes that are nothing at all', () => {
+  it('rejects random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), bytes => {
         expect(readManifest(bytes, small.root).ok).toBe(false)

@@ -1,14 +1,19 @@
 /**
- * A state in parts that are equal where states are equal: the one form in which it goes to the disk, over the network and into an export.
+ * Splits a state into content-addressed chunks and reassembles it. This is the only form in which a
+ * state is stored, sent over the network or exported.
  *
- * The long lists of the schema are cut into aligned runs of 2ᵏ places. Such a run is one subtree of the list's Merkle tree, so it has a root of its own: a *chunk* is named by
- * that root, and its bytes are checked against the name by nobody's help. What is left, the short parts, the lists' lengths and the roots of their chunks, is the
- * *manifest*. It hashes up to the state root by the very rules of SSZ: who knows a state root from a finality certificate knows from the manifest's own bytes whether it is the
- * manifest of that state, and thereby each chunk, before a single one has been fetched.
+ * Each long list in the schema is cut into aligned runs of 2ᵏ elements. Such a run, a *chunk*, is a
+ * subtree of the list's Merkle tree, so it is identified by its root and can be verified in
+ * isolation. The *manifest* holds everything else: the short fields, the list lengths and the chunk
+ * roots. It hashes to the state root under the ordinary SSZ rules. A node that knows a state root
+ * from a finality certificate can therefore verify the manifest, and so learn the root of every
+ * chunk, before it fetches any chunk.
  *
- * Two states that differ in some agents share all chunks without them. Hence a snapshot costs what has changed, and a node that was away fetches what it has not.
+ * Two states share every chunk in which nothing differs. A snapshot therefore stores only what has
+ * changed, and a returning node fetches only the chunks that it lacks.
  *
- * Nothing here trusts its input: each function that reads bytes gives a value or a typed failure, in time and memory bounded by the constants below.
+ * All input is untrusted. Every function that reads bytes returns a value or a typed failure, in
+ * time and memory bounded by the constants below.
  */
 import { equalBytes, toHex } from '../bytes'
 import { decode, encode } from '../codec'
@@ -32,24 +37,45 @@ import type { MerkleNode, ValueOf } from '../ssz'
 import { WorldState } from './worldState'
 import type { StateIndex } from './worldState'
 
-/** A chunk holds as many places as fit into this many bytes at their longest. Measured: docs/STORAGE.md, "Snapshots". */
+/**
+ * Target chunk size. A chunk holds as many maximum-size elements as fit into this many bytes. See
+ * "Snapshots" in docs/STORAGE.md for measurements.
+ */
 const CHUNK_BYTES = 8 * 1024
-/** A list whose encoding may get longer than this is cut into chunks; what stays below travels in the manifest. */
+/**
+ * A list whose encoding can exceed this size is cut into chunks. Shorter lists stay in the
+ * manifest.
+ */
 const LONG_LIST_BYTES = 16 * 1024
-/** Longest chunk of any list: a single place may be long, and a list of a million places has no more than so many chunks. */
+/**
+ * Hard limit on the size of a chunk. A chunk can exceed the target size if one element is large, or
+ * if its list would otherwise need too many chunks.
+ */
 export const MAX_CHUNK_BYTES = 64 * 1024
-/** Chunks of one list: their roots are half a megabyte of manifest, and name a million agents by 64. */
+/**
+ * Maximum number of chunks per list. Their roots take 512 KiB of the manifest and cover a million
+ * agents at 64 per chunk.
+ */
 const MAX_CHUNKS_PER_LIST = 16 * 1024
-/** Long lists of a schema: more than twice those of the present one. */
+/** Maximum number of long lists: more than twice as many as the current schema has. */
 const MAX_LONG_LISTS = 32
-/** Everything of a state that is in no long list: counters, the configuration, short rings. */
+/**
+ * Maximum size of everything outside the long lists: counters, configuration and short ring
+ * buffers.
+ */
 const MAX_REMAINDER_BYTES = 64 * 1024
-/** Longest manifest; it travels in one message. A million agents, each with a list of its own, take one mebibyte of it. */
+/**
+ * Maximum size of a manifest, which is sent in one message. A million agents and their relation
+ * lists take 1 MiB of it.
+ */
 export const MAX_MANIFEST_BYTES = 1536 * 1024
 
 const Bytes32 = new ByteVectorType(32)
 
-/** `remainder` is the state with its long lists empty; `lists` are those lists, in the order of the schema. */
+/**
+ * `remainder` is the encoded state with its long lists emptied. `lists` describes those lists, in
+ * schema order.
+ */
 const Manifest = new ContainerType({
   remainder: new ByteListType(MAX_REMAINDER_BYTES),
   lists: new ListCompositeType(
@@ -59,26 +85,32 @@ const Manifest = new ContainerType({
 })
 type Manifest = ValueOf<typeof Manifest>
 
-// ----------------------------------------------------------------------------------------------------------- the long lists
+// -------------------------------------------------------------------------------------- long lists
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- lists of whatever the schema holds; the library's own bound for element types
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the element types vary, and the library uses the same bound
 type AnyList = ListCompositeType<any>
 
-/** A list of the schema that is cut into chunks. */
+/** A list in the state schema that is cut into chunks. */
 interface LongList {
-  /** Its path in the schema, for people. */
+  /** The list's path in the schema, for error messages. */
   readonly name: string
-  /** Of the list's node in the tree of the state. */
+  /** The generalised index of the list's node in the state tree. */
   readonly gindex: bigint
   readonly limit: number
-  /** Of its longest encoding. */
+  /** The maximum size of the list's encoding. */
   readonly bytes: number
-  /** Levels from its node without the length down to a place, and from there up to a chunk. */
+  /**
+   * `depth` is the height of the tree of elements, without the length node. `chunkDepth` is the
+   * height of one chunk's subtree.
+   */
   readonly depth: number
   readonly chunkDepth: number
-  /** Places of one chunk: 2^chunkDepth. */
+  /** Equal to 2^chunkDepth. */
   readonly places: number
-  /** A list of so many places: its bytes are the chunk's bytes, its tree without the length is the chunk's tree. */
+  /**
+   * The SSZ list type of one chunk. Its encoding is the chunk's bytes, and its tree without the
+   * length node is the chunk's subtree.
+   */
   readonly chunk: AnyList
 }
 
@@ -86,7 +118,7 @@ function longList(name: string, gindex: bigint, { elementType, limit, maxSize: l
   const { fixedSize, maxSize } = elementType as { fixedSize: number | null; maxSize: number }
   const placeBytes = fixedSize ?? maxSize + 4
   let chunkDepth = 0
-  // As many places as fit, and more where the list would have too many chunks otherwise.
+  // Use as many elements as fit the target size, or more if the list would have too many chunks.
   while (chunkDepth < depth && (placeBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)) chunkDepth++
   const chunk = new ListCompositeType(elementType, 2 ** chunkDepth)
   assert(chunk.maxSize <= MAX_CHUNK_BYTES, `a chunk of ${name} is no longer than ${MAX_CHUNK_BYTES} bytes`)
@@ -98,7 +130,10 @@ interface Walkable {
   getPathInfo(path: string[]): { gindex: bigint }
 }
 
-/** The long lists of a schema, depth-first through its containers. Lists inside of lists are parts of their places. */
+/**
+ * Finds the long lists of a schema by walking its containers depth-first. A list nested in another
+ * list counts as part of its element.
+ */
 function longListsOf(schema: Walkable): LongList[] {
   const visit = (type: unknown, path: string[]): LongList[] => {
     if (type instanceof ContainerType) return Object.entries((type as Walkable).fields ?? {}).flatMap(([name, field]) => visit(field, [...path, name]))
@@ -120,32 +155,32 @@ function chunkCount({ places }: LongList, length: number): number {
   return Math.ceil(length / places)
 }
 
-// ------------------------------------------------------------------------------------------------------------ cutting apart
+// --------------------------------------------------------------------------------------- splitting
 
-/** Where a chunk belongs: chunk `index` of long list `list`; it holds `count` places. */
+/** Identifies chunk number `index` of long list number `list`. The chunk holds `count` elements. */
 export interface ChunkPlace {
-  /** Root of its subtree, hex. */
+  /** The root of the chunk's subtree, in hex. */
   root: string
   list: number
   index: number
   count: number
 }
 
-/** A manifest that has been read, and found to be that of `stateRoot`. */
+/** A decoded manifest that is known to hash to `stateRoot`. */
 export interface StateManifest {
-  /** Canonical: what is stored and sent. */
+  /** The canonical encoding, as it is stored and sent. */
   bytes: Uint8Array
   stateRoot: Uint8Array
   lengths: readonly number[]
-  /** Of all chunks in the order of the manifest. */
+  /** All chunks, in manifest order. */
   places: readonly ChunkPlace[]
-  /** The tree of the state with nothing but roots where the chunks go. */
+  /** The state tree, in which each chunk may be represented by its root alone. */
   outline: MerkleNode
 }
 
 /**
- * The manifest of a state. The roots of what has not changed are known to the tree already, so this costs little more than the changed part; nothing is encoded but the
- * short remainder.
+ * Builds the manifest of a state. Only the short remainder is encoded, and the tree caches the
+ * roots of unchanged subtrees, so the cost depends mainly on how much has changed.
  */
 export function manifestOf(state: WorldState): StateManifest {
   const { node } = state.view
@@ -159,7 +194,7 @@ export function manifestOf(state: WorldState): StateManifest {
   return { bytes: encode(Manifest, value), stateRoot: state.root, lengths: lists.map(({ length }) => length), places: placesOf(value), outline: node }
 }
 
-/** The bytes of one chunk of a state. @param place of that state's manifest */
+/** Encodes one chunk of a state. The chunk reference must come from that state's manifest. */
 export function chunkOf(state: WorldState, { list: number, index, count }: ChunkPlace): Uint8Array {
   const list = LISTS[number]
   assert(list !== undefined, 'a place names a list of the schema')
@@ -185,12 +220,13 @@ function listNode(contents: MerkleNode, length: number): MerkleNode {
   return new BranchNode(contents, LeafNode.fromUint32(length))
 }
 
-// --------------------------------------------------------------------------------------------------------- putting together
+// -------------------------------------------------------------------------------------- reassembly
 
 /**
- * Reads a manifest from anywhere.
- * @param stateRoot what it must hash up to, from a source that is trusted
- * @returns `too-large`, `malformed`, `not-canonical`; `bad-manifest` when its lists are not those of the schema; `other-state` when it is the manifest of another state
+ * Decodes and verifies an untrusted manifest.
+ * @param stateRoot the root that the manifest must hash to, from a trusted source
+ * @returns the manifest, or a failure: `too-large`, `malformed`, `not-canonical`, `bad-manifest` if
+ *   its lists do not match the schema, or `other-state` if it belongs to a different state
  */
 export function readManifest(bytes: Uint8Array, stateRoot: Uint8Array): Result<StateManifest> {
   const decoded = decode(Manifest, bytes, MAX_MANIFEST_BYTES)
@@ -225,12 +261,17 @@ function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
   return ok(fillLists(node, lengths, contents))
 }
 
-/** Sets the long lists of a state: @param chunks the nodes of each list's chunks */
+/**
+ * Puts the long lists into a state tree.
+ * @param chunks the chunk subtrees of each list
+ */
 function fillLists(node: MerkleNode, lengths: readonly number[], chunks: readonly (readonly MerkleNode[])[]): MerkleNode {
   return LISTS.reduce((tree, list, i) => setNode(tree, list.gindex, listNode(treeOver(chunks[i]!, list), lengths[i]!)), node)
 }
 
-/** The tree of a list over its chunks: pairs, level by level, and what is missing on the right is a subtree of zeros. */
+/**
+ * Builds a list's tree from its chunks, level by level, padding on the right with zero subtrees.
+ */
 function treeOver(chunks: readonly MerkleNode[], { chunkDepth, depth }: LongList): MerkleNode {
   let level = chunks
   for (let height = chunkDepth; height < depth; height++) {
@@ -242,15 +283,16 @@ function treeOver(chunks: readonly MerkleNode[], { chunkDepth, depth }: LongList
   return level[0] ?? zeroNode(depth)
 }
 
-/** A chunk that is what its name says. */
+/** A chunk whose contents hash to its expected root. */
 interface ReadChunk {
   bytes: Uint8Array
   subtree: MerkleNode
 }
 
 /**
- * One chunk, by itself.
- * @returns `too-large`, `malformed`, `not-canonical`; `bad-chunk` when it holds another number of places; `other-chunk` when it is not the one that was named
+ * Decodes and verifies one untrusted chunk.
+ * @returns the chunk, or a failure: `too-large`, `malformed`, `not-canonical`, `bad-chunk` if it
+ *   has the wrong number of elements, or `other-chunk` if it has the wrong root
  */
 export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChunk> {
   const list = LISTS[place.list]
@@ -273,8 +315,8 @@ export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChun
 }
 
 /**
- * A state that is being put together: knows what is missing, takes chunks in any order, each verified before it counts, and is a state once none is missing
- *.
+ * Reassembles a state from its manifest. It accepts chunks in any order, verifies each of them and
+ * tracks which are still missing.
  */
 export class StateAssembly {
   readonly #byRoot = new Map<string, ChunkPlace>()
@@ -285,7 +327,7 @@ export class StateAssembly {
     for (const place of manifest.places) this.#byRoot.set(place.root, place)
   }
 
-  /** Different chunks of the state, and how many are here. */
+  /** The number of distinct chunks in the state. `done` counts those that are already present. */
   get total(): number {
     return this.#byRoot.size
   }
@@ -294,7 +336,7 @@ export class StateAssembly {
     return this.#subtrees.size
   }
 
-  /** Of the chunks that are here. */
+  /** The total size of the chunks accepted through `take`. */
   get bytes(): number {
     return this.#bytes
   }
@@ -303,7 +345,7 @@ export class StateAssembly {
     return this.done === this.total
   }
 
-  /** Names of the chunks that are not here yet, in the order of the manifest. */
+  /** Returns the roots of the missing chunks, in manifest order. */
   missing(): string[] {
     return [...this.#byRoot.keys()].filter(root => !this.#subtrees.has(root))
   }
@@ -312,7 +354,11 @@ export class StateAssembly {
     return this.#byRoot.has(root) && !this.#subtrees.has(root)
   }
 
-  /** @returns `unknown-chunk` when this state has no such chunk, or what `readChunk` says; a chunk that is here already changes nothing */
+  /**
+   * Verifies and adds a chunk. A chunk that is already present is ignored.
+   * @returns null on success, `unknown-chunk` if the state has no such chunk, or the failure from
+   *   `readChunk`
+   */
   take(root: string, bytes: Uint8Array): Failure | null {
     const place = this.#byRoot.get(root)
     if (place === undefined) return fail('unknown-chunk')
@@ -324,7 +370,10 @@ export class StateAssembly {
     return null
   }
 
-  /** Takes over what a state that is known here shares with this one: its parts have been hashed already. */
+  /**
+   * Copies the chunks that a local state shares with this state. They are already hashed and need
+   * no verification.
+   */
   reuse(state: WorldState): void {
     const { node } = state.view
     for (const list of LISTS) {
@@ -333,7 +382,7 @@ export class StateAssembly {
     }
   }
 
-  /** Takes over what was fetched for another state. */
+  /** Copies matching chunks that were fetched for another state. */
   inherit(other: StateAssembly): void {
     for (const subtree of other.#subtrees.values()) this.#adopt(subtree)
   }
@@ -343,7 +392,10 @@ export class StateAssembly {
     if (this.isMissing(root)) this.#subtrees.set(root, subtree)
   }
 
-  /** @param index where the places of agents are noted. Call when nothing is missing. */
+  /**
+   * Builds the state. Call this only when no chunk is missing.
+   * @param index the index in which the positions of the state's records are registered
+   */
   finish(index: StateIndex): WorldState {
     assert(this.complete, 'no chunk is missing')
     const { manifest } = this
@@ -355,7 +407,10 @@ export class StateAssembly {
   }
 }
 
-/** A state as a whole from its parts, out of a store or a file. @returns as `readManifest` and `readChunk`; `missing-chunk` */
+/**
+ * Rebuilds a whole state from a manifest and chunks that were read from a store or a file.
+ * @returns the state, `missing-chunk`, or a failure from `readManifest` or `readChunk`
+ */
 export function joinState(manifest: Uint8Array, stateRoot: Uint8Array, chunks: ReadonlyMap<string, Uint8Array>, index: StateIndex): Result<WorldState> {
   const read = readManifest(manifest, stateRoot)
   if (!read.ok) return read

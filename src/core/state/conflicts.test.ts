@@ -35,7 +35,7 @@ import { branchOf } from '../proof/branch'
 
 const LIAR = 3
 
-/** Two transfers of one sender with one nonce, as evidence. */
+/** Builds evidence from two transfers with the same sender and nonce. */
 function divergence(room: Room): DivergentEvidence {
   const { networkId } = room.network
   const pair = [1n, 2n].map(amount => compose.transfer(networkId, room.signers[LIAR]!, 0, room.key(0), amount))
@@ -43,14 +43,14 @@ function divergence(room: Room): DivergentEvidence {
   return { first, second }
 }
 
-/** A room with a conflict about agent 3, opened at height 1. */
+/** Returns a room in which a conflict about agent 3 was opened at height 1. */
 function quarrel(strategy: number): Room {
   const room = new Room(5, { conflictStrategy: strategy })
   return room.say(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, divergence(room))).mine()
 }
 
-describe('conflicts (T066–T076, D-15)', () => {
-  it('T066: two transitions of one sender with one nonce; both signatures are asked for', () => {
+describe('conflicts', () => {
+  it('opens a conflict for two transactions with one sender and nonce, and requires both signatures', () => {
     const room = new Room(4)
     const evidence = divergence(room)
     const report = room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, evidence)
@@ -66,12 +66,12 @@ describe('conflicts (T066–T076, D-15)', () => {
     expect(room.refusal(room.conflict(1, CONFLICT_DIVERGENT, DivergentEvidence, evidence))).toBe('already-open')
   })
 
-  it('T067: a signed word about one’s own record, against the proof of another one', () => {
+  it('opens a conflict when a proof contradicts an agent\'s signed claim about its own record', () => {
     const room = new Room(4).mine().mine()
     const { networkId } = room.network
     const height = 1
     const before = room.state.blockRecord(height)!
-    // Whoever was there has the state of that height; here it is made again.
+    // A real node would still hold the state at that height. The test rebuilds it.
     const then = new Room(4).mine().state
     expect(toHex(then.root)).toBe(toHex(before.stateRoot))
     const place = then.place(room.key(LIAR))!
@@ -95,7 +95,7 @@ describe('conflicts (T066–T076, D-15)', () => {
     expect(room.state.agent(room.key(LIAR))!.reputation).toBe(350)
   })
 
-  it('T068: one member in two alliances that exclude each other; the outcome breaks one of them', () => {
+  it('breaks one of two exclusive alliances that share a member, as the outcome decides', () => {
     const room = new Room(5)
     const exclusive = { ...TERMS, durationBlocks: 100, exclusive: 1 }
     const form = (other: number): Uint8Array => {
@@ -118,7 +118,7 @@ describe('conflicts (T066–T076, D-15)', () => {
     expect(room.state.agent(room.key(LIAR))!.reputation).toBe(400)
   })
 
-  it('T072, T074, T075: opinions are transactions, the outcome comes at the height that the evidence has fixed', () => {
+  it('collects opinions as transactions and decides the outcome at the closing height', () => {
     const room = quarrel(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     expect(room.refusal(room.opinion(1, new Uint8Array(32), CHOICE_VOID))).toBe('unknown-conflict')
@@ -135,7 +135,7 @@ describe('conflicts (T066–T076, D-15)', () => {
     expect(room.state.agent(room.key(LIAR))!.reputation).toBe(400)
   })
 
-  it('T076: an outcome moves neither balances nor nonces nor blocks', () => {
+  it('leaves balances, nonces, validator sets and configuration unchanged by an outcome', () => {
     const room = quarrel(STRATEGY_MAJORITY)
     const { id, closesAt } = conflictAt(room.state, 0)
     room
@@ -159,7 +159,7 @@ describe('conflicts (T066–T076, D-15)', () => {
     expect(room.state.agent(room.key(LIAR))!.nonce, 'neither of the two transactions was executed').toBe(0)
   })
 
-  it('T069–T071, T073: three strategies', () => {
+  it('weighs ballots by the majority, personality or social strategy', () => {
     const edit = new Room(5).state.edit()
     const ballots = [0, 1, 2, 4].map(agent => ({ agent, choice: CHOICE_FIRST }))
     const rational = edit.agentAt(0).publicKey
@@ -168,13 +168,14 @@ describe('conflicts (T066–T076, D-15)', () => {
     edit.update(edit.agentAt(2).publicKey, { personality: 10, reputation: 100 })
     const weigh = (strategy: number) => weightsOf(edit, { strategy, ballots }, 0)
     expect(weigh(STRATEGY_MAJORITY)).toEqual([1, 1, 1, 1])
-    // 500 + half of the reason of Rational and Emotional; the others have not said.
+    // The weight is 500 plus half the `reason` trait for the Rational and Emotional personalities.
+    // The other two agents have no known traits.
     expect(weigh(STRATEGY_PERSONALITY)).toEqual([1000, 550, 500, 500])
-    // Influences 800, 50, 50, 250: nobody above three times the median.
+    // The influences are 800, 50, 50 and 250, and each is capped at three times the median.
     expect(weigh(STRATEGY_SOCIAL)).toEqual([150, 50, 50, 150])
   })
 
-  it('T074: more than half of what was said, and a third must have spoken', () => {
+  it('requires more than half of the weight cast and a turnout of at least a third', () => {
     const [A, B, V] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID]
     expect(outcomeOf([A, A, B], [1, 1, 1], 9)).toEqual({ outcome: A, share: 666 })
     expect(outcomeOf([A, A, B], [1, 1, 1], 10), 'too few').toMatchObject({ outcome: V })
@@ -185,7 +186,7 @@ describe('conflicts (T066–T076, D-15)', () => {
   })
 })
 
-describe('custom transitions (T001)', () => {
+describe('custom transactions', () => {
   const ask = (room: Room, question = 'Tea?') =>
     room.custom(0, poll.number, PollAction, {
       step: POLL_ASK,
@@ -196,7 +197,7 @@ describe('custom transitions (T001)', () => {
   const answer = (room: Room, who: number, option: number) =>
     room.custom(who, poll.number, PollAction, { step: POLL_ANSWER, question: new Uint8Array(0), options: [], option })
 
-  it('a question to the room, answers, and a new question when it is over; every node executes them alike', () => {
+  it('runs a poll, records the answers and allows a new poll once it has closed', () => {
     const room = new Room(4)
     expect(room.refusal(answer(room, 1, 0)), 'nobody has asked').toBe('custom-refused')
     room.say(ask(room)).mine()
@@ -211,7 +212,7 @@ describe('custom transitions (T001)', () => {
     expect(room.refusal(answer(room, 1, 0))).toBe('custom-refused')
   })
 
-  it('an unknown kind, and an action that is none', () => {
+  it('rejects an unknown custom kind and a malformed action', () => {
     const room = new Room(4)
     expect(room.refusal(room.custom(0, 99, PollAction, { step: 1, question: new Uint8Array(0), options: [], option: 0 }))).toBe('unknown-custom-kind')
     expect(checkCustom(room.state, customKind(poll.number)!, new Uint8Array(3), { sender: 0, height: 1 })).toBe('malformed')

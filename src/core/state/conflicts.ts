@@ -1,6 +1,9 @@
 /**
- * Conflicts between agents: evidence on the chain, 16 blocks of signed opinions, and an outcome that is a function of them at a fixed height. What opinions can
- * move is reputation, and which of two clashing alliances stands. Signatures, balances and final blocks are out of their reach: nothing here writes to them.
+ * State transitions of conflicts between agents. Evidence on chain opens a conflict, agents vote on
+ * it with signed opinions for 16 blocks, and the outcome is computed at a fixed height.
+ *
+ * An outcome can only lower a reputation or decide which of two clashing alliances survives. It
+ * never affects signatures, balances or final blocks.
  */
 import { compareBytes, concat, equalBytes } from '../bytes'
 import { decode } from '../codec'
@@ -30,33 +33,40 @@ import type { Refusal } from './rule'
 import { influenceOf } from './trust'
 import type { StateEdit, StateReader } from './worldState'
 
-/** Two signed transactions of one sender with one nonce. */
+/** One sender signed two different transactions with the same nonce. */
 export const CONFLICT_DIVERGENT = 1
-/** An agent's signed word about its record, and a proof of another one. */
+/** An agent signed a claim about its own record, and a Merkle proof shows a different record. */
 export const CONFLICT_INCONSISTENT = 2
-/** One member in two alliances that exclude each other. */
+/** One agent is a member of two exclusive alliances. */
 export const CONFLICT_CLASH = 3
 
-/** Opinions and outcomes alike. */
+/** Values of both an agent's opinion and a conflict's outcome. */
 export const CHOICE_FIRST = 1
 export const CHOICE_SECOND = 2
 export const CHOICE_VOID = 3
 export const CHOICES = ['keepFirst', 'keepSecond', 'void'] as const
 
-/** Blocks in which opinions are heard. */
+/**
+ * Number of blocks from the opening of a conflict to its outcome. Opinions are accepted until then.
+ */
 export const OPINION_BLOCKS = 16
-/** What it costs to have been found saying two things, milli of reputation. */
+/**
+ * Reputation lost, in permille, for signing divergent transactions and for making a false claim.
+ */
 export const TWO_FACED = 100
 export const FALSE_CLAIM = 150
-/** Weight of a voice whose traits nobody knows, and where every voice counts alike. */
+/**
+ * Ballot weights: the base weight under the personality strategy, which is all that an agent with
+ * unknown traits gets, and the weight under simple majority.
+ */
 const PLAIN_WEIGHT = 500
 const EQUAL_WEIGHT = 1
-/** Nobody counts for more than so many typical voices. */
+/** Under the social strategy, a ballot weighs at most this multiple of the median influence. */
 const MEDIANS = 3
-/** A vote is split when the winner has at most this share, milli. */
+/** A vote counts as split if the leading choice has at most this share of the weight. */
 const SPLIT_UP_TO = 600
 
-/** What is disputed. */
+/** The agent that a conflict is about, and the two hashes that the voters choose between. */
 export interface Dispute {
   subject: Uint8Array
   first: Uint8Array
@@ -68,7 +78,7 @@ type Evidence =
   | { kind: typeof CONFLICT_INCONSISTENT; value: InconsistentEvidence }
   | { kind: typeof CONFLICT_CLASH; value: ClashEvidence }
 
-/** @returns what was shown, if it has the shape of its kind */
+/** Decodes evidence with the schema of its kind. */
 export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8Array }): Result<Evidence> {
   switch (kind) {
     case CONFLICT_DIVERGENT: {
@@ -88,7 +98,10 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
   }
 }
 
-/** One order only, so that one fact has one spelling. */
+/**
+ * Runs the checks that need no state. Pairs must be in ascending order, so that each conflict has
+ * exactly one encoding.
+ */
 export function shapeOfEvidence(evidence: Evidence): Refusal | null {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
@@ -102,7 +115,7 @@ export function shapeOfEvidence(evidence: Evidence): Refusal | null {
   return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : refuse('bad-conflict', 'the two are one, or out of order')
 }
 
-/** Signatures that make the evidence somebody's own word. */
+/** Returns the signatures that prove that the accused agent authored the evidence. */
 export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): SignatureCheck[] {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
@@ -115,7 +128,7 @@ export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): S
   return []
 }
 
-/** Holds the evidence against the state. */
+/** Checks the evidence against the state, and returns the dispute that it proves or a rejection. */
 export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Refusal {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
@@ -146,7 +159,9 @@ export function conflictId(kind: number, { first, second }: Dispute): Uint8Array
   return taggedHash('conflict', concat(Uint8Array.of(kind), first, second))
 }
 
-/** Where a conflict stands; the ring is short enough to look through. */
+/**
+ * Returns the position of a conflict, or null. The ring buffer is small enough for a linear search.
+ */
 export function conflictPlace(state: StateReader, id: Uint8Array): number | null {
   const { conflicts } = state.view.social
   for (let place = 0; place < conflicts.length; place++) if (equalBytes(conflicts.getReadonly(place).toValue().id, id)) return place
@@ -157,7 +172,7 @@ export function conflictAt(state: StateReader, place: number): ConflictRecord {
   return state.view.social.conflicts.getReadonly(place).toValue()
 }
 
-/** The oldest conflict gives way once it is decided. */
+/** Whether the next conflict would overwrite one that is still undecided. */
 export function conflictsFull(state: StateReader): boolean {
   const { conflictCount, conflicts } = state.view.social
   const place = conflictCount % MAX_CONFLICTS
@@ -181,7 +196,7 @@ export function castBallot(edit: StateEdit, place: number, agent: number, choice
   edit.view.social.conflicts.set(place, ConflictRecord.toViewDU({ ...conflict, ballots: [...conflict.ballots, { agent, choice }] }))
 }
 
-/** What each voice weighs. */
+/** Returns the weight of each ballot under the conflict's strategy. */
 export function weightsOf(state: StateReader, { strategy, ballots }: Pick<ConflictRecord, 'strategy' | 'ballots'>, height: number): number[] {
   if (strategy === STRATEGY_PERSONALITY) {
     return ballots.map(({ agent }) => {
@@ -198,8 +213,9 @@ export function weightsOf(state: StateReader, { strategy, ballots }: Pick<Confli
 }
 
 /**
- * Strictly more than half of the weight that spoke, and at least a third of the validators did; otherwise nothing is decided.
- * @returns the outcome and the winner's share, milli
+ * Tallies the ballots. A choice wins if it has more than half of the weight cast and the number of
+ * ballots is at least a third of the number of validators. Otherwise the outcome is void.
+ * @returns the outcome and the leading choice's share of the weight, in permille
  */
 export function outcomeOf(choices: readonly number[], weights: readonly number[], validators: number): { outcome: number; share: number } {
   const cast = weights.reduce((sum, weight) => sum + weight, 0)
@@ -210,7 +226,10 @@ export function outcomeOf(choices: readonly number[], weights: readonly number[]
   return 2 * most > cast && 3 * choices.length >= validators ? { outcome: best!, share } : { outcome: CHOICE_VOID, share }
 }
 
-/** The outcome is a transition like any other, at the start of the height that the evidence has fixed. */
+/**
+ * Handles a due agenda entry by deciding the conflict and applying the outcome. The closing height
+ * was fixed when the conflict was opened.
+ */
 export function resolveConflict(edit: StateEdit, place: number, at: number, height: number): void {
   const conflict = conflictAt(edit, place)
   if (conflict.closesAt !== at || conflict.outcome !== 0) return

@@ -1,6 +1,10 @@
 /**
- * Custom kinds of transitions. A kind is a reducer with a memory of its own: schemas of its memory and its actions, a pure check, a pure step. Whoever adds one writes a
- * row here; every node then executes it, every state root covers its memory, and a witness proves it like anything else. A kind cannot touch anything but its memory.
+ * Registers and executes custom transaction kinds.
+ *
+ * A custom kind is a reducer over its own piece of state, called its memory. It supplies schemas
+ * for the memory and for its actions, a pure check and a pure step function. To add a kind, list it
+ * in `CUSTOM_KINDS`. Every node then executes it, the state root covers its memory, and witnesses
+ * prove it like any other transaction. A kind cannot modify anything outside its memory.
  */
 import { decode, decodeChecked, encode } from '../codec'
 import { MAX_CUSTOM_ACTION_BYTES, MAX_CUSTOM_BYTES } from '../limits'
@@ -9,20 +13,20 @@ import { keepUnder, keptUnder } from './kept'
 import { poll } from './poll'
 import type { StateEdit, StateReader } from './worldState'
 
-/** All of them. A number is part of the protocol. */
+/** All custom kinds. Their numbers are part of the protocol. */
 const CUSTOM_KINDS: readonly CustomKind[] = [poll]
 
 export function customKind(number: number): CustomKind | null {
   return CUSTOM_KINDS.find(kind => kind.number === number) ?? null
 }
 
-/** The memory of a kind in this state. */
+/** Returns a kind's memory in this state, or its initial memory if none is stored. */
 export function customMemory<M>(state: StateReader, kind: CustomKind<M>): M {
   const data = keptUnder(state, kind.number)
   return data === null ? kind.initial : decodeChecked(kind.memory, data)
 }
 
-/** @returns why this action is not possible here; null: `customStep` will take it */
+/** @returns the reason to reject the action, or null if `applyCustomAction` can apply it */
 export function checkCustom(state: StateReader, kind: CustomKind, bytes: Uint8Array, context: CustomContext): string | null {
   const action = decode(kind.action, bytes, MAX_CUSTOM_ACTION_BYTES)
   if (!action.ok) return action.code

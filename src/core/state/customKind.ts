@@ -1,7 +1,7 @@
-/** What a custom kind of transition is (custom.ts). */
+/** The interface that a custom transaction kind implements (see customRegistry.ts). */
 import type { Schema } from '../codec'
 
-/** What a step may know besides memory and action. `sender` is a place in the registry. */
+/** The inputs of a step besides the memory and the action. `sender` is a registry position. */
 export interface CustomContext {
   readonly sender: number
   readonly height: number
@@ -12,10 +12,10 @@ export interface CustomKind<M = unknown, A = unknown> {
   readonly name: string
   readonly memory: Schema<M>
   readonly action: Schema<A>
-  /** What the memory is before the first action. */
+  /** The memory before the first action. */
   readonly initial: M
-  /** @returns why not, for people; null: the step may be made */
+  /** @returns a human-readable reason to reject the action, or null if it is valid */
   check(memory: M, action: A, context: CustomContext): string | null
-  /** What the memory is afterwards; it must encode to at most MAX_CUSTOM_BYTES. */
+  /** Returns the memory after the action. Its encoding must not exceed MAX_CUSTOM_BYTES. */
   step(memory: M, action: A, context: CustomContext): M
 }

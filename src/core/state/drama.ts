@@ -1,11 +1,17 @@
-/** What happened between agents, as facts that the transition function found. Nobody can declare a drama. */
+/**
+ * Records drama events: notable incidents between agents, such as a broken alliance. Only the state
+ * transition function creates them; no transaction can declare one directly.
+ */
 import { concat } from '../bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_DRAMA_EVENTS, MAX_DRAMA_PARTICIPANTS, MAX_DRAMA_REFS } from '../limits'
 import { DramaEvent } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
-/** Numbers and levels (0 … 10). A reorganisation is no fact of any chain, so there is no event for it; split votes are those on conflicts. */
+/**
+ * The number and the intensity level (0 to 10) of each kind of event. A reorganisation has no
+ * event, because it is not visible within any one chain. `splitVote` refers to votes on conflicts.
+ */
 export const DRAMA = {
   allianceFormed: { kind: 1, level: 3 },
   allianceBroken: { kind: 2, level: 7 },
@@ -19,13 +25,15 @@ export const DRAMA = {
 } as const
 export type DramaName = keyof typeof DRAMA
 
-/** The name of an event's kind, as tags spell it: `alliance-formed`. */
+/** Returns the name of an event kind as meme tags spell it, for example `alliance-formed`. */
 export function dramaName(kind: number): string {
   const [name] = Object.entries(DRAMA).find(([, row]) => row.kind === kind) ?? ['']
   return name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)
 }
 
-/** The event that leaves the ring goes into one hash with all that left before it. */
+/**
+ * Folds an event that is evicted from the ring buffer into the running hash of all evicted events.
+ */
 export function foldDrama(folded: Uint8Array, event: DramaEvent): Uint8Array {
   return taggedHash('drama', concat(folded, DramaEvent.hashTreeRoot(event)))
 }
@@ -48,7 +56,7 @@ export function recordDrama(edit: StateEdit, name: DramaName, height: number, pa
   }
 }
 
-/** The newest first, as far as the ring goes. */
+/** Yields the events that are still in the ring buffer, newest first. */
 export function* recentDrama(state: StateReader): Iterable<DramaEvent> {
   const { count, events } = state.view.social.drama
   for (let number = count - 1; number >= 0 && count - number <= events.length; number--) yield events.getReadonly(number % MAX_DRAMA_EVENTS).toValue()

@@ -1,4 +1,7 @@
-/** The fields of the seed's state, each at work: what stands in a record, where from, and that it is under the root. */
+/**
+ * Tests each state field of the original design: what it holds, where its value comes from, and
+ * that the state root covers it.
+ */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { compareBytes, equalBytes, toHex, utf8 } from '../bytes'
 import { executeBlock } from '../chain/execute'
@@ -9,14 +12,14 @@ import type { Step } from '../testing/socialHistory'
 import { STATE_ERRORS } from './rule'
 import { applyTransaction } from './transactions'
 
-describe('fields of the state', () => {
+describe('state fields', () => {
   let room: Room
   let steps: Step[]
   beforeAll(() => {
     ;({ room, steps } = socialHistory())
   })
 
-  it('T003, T004: an agent is named by the hash of its Ed25519 public key, which its record holds; no two share one', () => {
+  it('derives a unique agent id from the Ed25519 public key in the agent\'s record', () => {
     const agents = room.state.agents()
     for (const { id, publicKey } of agents) {
       expect(toHex(id)).toBe(toHex(agentIdOf(publicKey)))
@@ -25,7 +28,7 @@ describe('fields of the state', () => {
     expect(new Set(agents.map(({ id }) => toHex(id))).size).toBe(agents.length)
   })
 
-  it('T006, F-01: reputation is whole thousandths, and breaking an alliance costs what its terms say', () => {
+  it('stores reputation as an integer and deducts the agreed penalty for breaking an alliance', () => {
     const other = new Room(3)
     const before = other.state.agent(other.key(1))!.reputation
     other.say(other.alliance(0, [0, 1])).mine()
@@ -38,7 +41,7 @@ describe('fields of the state', () => {
     expect(offer.terms.breakPenalty).toBeGreaterThan(0)
   })
 
-  it('T007, T018: an alliance stands in the social state under its id, and in the list of each who has signed, in ascending order', () => {
+  it('stores an alliance in the social state and lists its id, in ascending order, for each signer', () => {
     const other = new Room(4)
     for (const purpose of [3, 1, 2]) {
       other.say(other.alliance(0, [0, 1], { purpose })).mine()
@@ -52,14 +55,14 @@ describe('fields of the state', () => {
     expect(other.state.agent(other.key(2))!.alliances).toEqual([])
   })
 
-  it('T009, F-04: the last activity is the height of a block, whatever the clock says', () => {
+  it('records an agent\'s last activity as a block height', () => {
     const other = new Room(3).mineTo(4)
     other.say(other.social(1, 2, 1)).mine()
     expect(other.state.agent(other.key(1))!.lastActivity).toBe(other.tip.height)
     expect(other.state.agent(other.tip.header.proposer)!.lastActivity).toBe(other.tip.height)
   })
 
-  it('T010–T016, F-24: the record of a block holds its height, hash, parent, time, producer, transactions and the root after it; the block in the making cannot hold its own', () => {
+  it('records the height, hashes, time, proposer and roots of the parent block, but not of the current block', () => {
     for (const { parent, block } of steps.slice(1)) {
       const record = block.state!.blockRecord(parent.height)!
       const { header } = parent
@@ -74,18 +77,18 @@ describe('fields of the state', () => {
     }
   })
 
-  it('T017: signatures are no part of a block’s hash: who has voted for it can be learned later', () => {
+  it('excludes the signature from a block hash but includes it in a transaction id', () => {
     const { block } = steps[0]!
     const { networkId } = room.network
     const unsigned = { header: block.header, signature: new Uint8Array(64) }
     expect(toHex(blockHash(networkId, unsigned.header))).toBe(block.hash)
     expect(Object.keys(block.header)).not.toContain('signature')
-    // Of a transaction it is: else one could be said twice.
+    // Unlike a block hash, a transaction id covers the signature.
     const [first] = block.transactions!
     expect(toHex(transactionId({ ...first!, signature: new Uint8Array(64) }))).not.toBe(toHex(transactionId(first!)))
   })
 
-  it('T035: every refusal of a state has a code of its own, and no code is there twice', () => {
+  it('has unique error codes and uses them for different kinds of rejection', () => {
     expect(new Set(STATE_ERRORS).size).toBe(STATE_ERRORS.length)
     const other = new Room(3)
     const refusals = [
@@ -101,7 +104,7 @@ describe('fields of the state', () => {
     for (const code of refusals) expect(STATE_ERRORS).toContain(code)
   })
 
-  it('T048, F-22: what is pending belongs to its edit: it is gone when the edit is dropped, and in the next state alone when it is finished', () => {
+  it('keeps pending changes inside their edit and never modifies the parent state', () => {
     const other = new Room(3)
     const { genesis, networkId } = other.network
     const root = toHex(other.state.root)
@@ -120,7 +123,7 @@ describe('fields of the state', () => {
     expect(toHex(other.state.root)).toBe(root)
   })
 
-  it('T081: a block of one’s own takes the steps of everybody else’s: made from transactions that do not pass, it is refused by its own maker', () => {
+  it('rejects a block with an invalid transaction even on the node that built it', () => {
     const other = new Room(3)
     const { rules } = other.network
     other.say(other.meme(0, 'one')).mine()

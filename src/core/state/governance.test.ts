@@ -1,4 +1,7 @@
-/** Deposits, votes that contradict, invitations, changes of configuration, anchors. */
+/**
+ * Tests deposits, vote evidence, invitations, configuration changes, recovery checkpoints and rule
+ * upgrades.
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
@@ -73,11 +76,11 @@ const signed = (signer: Signer, nonce: number, kind: number, payload: Uint8Array
   signTransaction(id, { kind, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 const supplyOf = (state: WorldState) => state.agents().reduce((sum, agent) => sum + agent.balance + agent.deposit, state.treasury)
 
-describe('F-03: a deposit is what stands to be lost', () => {
+describe('deposits', () => {
   const pay = (signer: Signer, nonce: number, amount: bigint) => signed(signer, nonce, TX_DEPOSIT, encode(DepositPayload, { amount }))
   const take = (signer: Signer, nonce: number, amount: bigint) => signed(signer, nonce, TX_WITHDRAW, encode(DepositPayload, { amount }))
 
-  it('moves from the balance and is young again', () => {
+  it('moves a deposit out of the balance and resets its age', () => {
     const state = after([pay(alice, 0, 10_000n)], root, {}, 30)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 90_000n, deposit: 10_000n, depositedAt: 30 })
     expect(supplyOf(state)).toBe(supplyOf(root))
@@ -85,12 +88,13 @@ describe('F-03: a deposit is what stands to be lost', () => {
     expect(codeOf(pay(alice, 0, 100_001n))).toBe('insufficient-balance')
   })
 
-  it('comes back only to who has left, when its last vote is too old to be evidence', () => {
+  it('allows a withdrawal only after the owner has left and its last vote is too old to be evidence', () => {
     const paid = after([pay(alice, 0, 10_000n)])
     expect(codeOf(take(alice, 1, 10_000n), paid)).toBe('still-active')
     const left = after([compose.leave(networkId, alice, 1)], paid, {}, 5)
     expect(left.agent(alice.publicKey)).toMatchObject({ status: AGENT_LEFT, lastHeartbeat: 5 })
-    // Height 5 is in epoch 0 of 100 heights each. The sets of epochs 0 … 3 are decided by then, and with them votes up to height 400.
+    // Epochs have 100 heights, so height 5 is in epoch 0. The sets of epochs 0 to 3 are already
+    // decided, so the agent may vote up to height 400.
     const epochs = { epochLength: 100, lookahead: 3 }
     const held = 400 + EVIDENCE_WINDOW
     expect(codeOf(take(alice, 2, 10_000n), left, epochs, held)).toBe('too-early')
@@ -103,7 +107,7 @@ describe('F-03: a deposit is what stands to be lost', () => {
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 100_000n, deposit: 0n })
   })
 
-  it('decides about votes where membership is by stake: tier and age count', () => {
+  it('sets voting weight by deposit tier and age when membership is by stake', () => {
     const silver = 10_000_000n
     const rich = Array.from({ length: 4 }, (_, i) => ({ publicKey: signerAt(i).publicKey, name: nameToBytes(`Agent ${i}`), balance: silver, deposit: 0n }))
     const net = createNetwork(4, { membership: MEMBERSHIP_STAKE, minCommittee: 1, epochLength: 4, lookahead: 1, heartbeatTtl: 1000, agents: rich })
@@ -115,14 +119,15 @@ describe('F-03: a deposit is what stands to be lost', () => {
       expect(net.tree.stateOf(parent)).not.toBeNull()
       weights.push(parent.state!.sets.at(-1)!.weights.get(toHex(net.signers[0]!.publicKey)) ?? 0)
     }
-    // Height 20 is the first end of an epoch at which a deposit of height 1 is old enough; silver weighs 10.
+    // Height 20 is the first epoch end at which a deposit from height 1 is old enough. The silver
+    // tier has weight 10.
     expect(weights[18]).toBe(0)
     expect(weights[19]).toBe(10)
     expect([...parent.state!.sets.at(-1)!.weights]).toHaveLength(1)
   })
 })
 
-describe('R5, F-12: votes that contradict each other', () => {
+describe('evidence of conflicting votes (R5)', () => {
   const hash = (byte: number) => new Uint8Array(32).fill(byte)
   const vote = (kind: number, byte: number, signer = dave, height = 1): Vote => signVote(networkId, { kind, height, hash: hash(byte) }, signer)
   const accuse = (first: Vote, second: Vote, nonce = 0) => signed(alice, nonce, TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
@@ -132,7 +137,7 @@ describe('R5, F-12: votes that contradict each other', () => {
     return inspected.ok ? codeOf(transaction, root, {}, height) : inspected.code
   }
 
-  it('two finalisations, or a finalisation beside a notarisation of another block, cost seat, deposit and half the balance', () => {
+  it('penalises a validator that finalises one block and finalises or notarises another', () => {
     for (const [first, second] of [
       [vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2)],
       [vote(VOTE_FINALISE, 2), vote(VOTE_NOTARISE, 1)]
@@ -147,7 +152,7 @@ describe('R5, F-12: votes that contradict each other', () => {
     expect(inspected.ok && inspected.value.length, 'the accuser and both votes').toBe(3)
   })
 
-  it('what honest validators do is no evidence', () => {
+  it('rejects pairs of votes that do not prove a recent offence by a registered agent', () => {
     expect(codeFor(vote(VOTE_NOTARISE, 1), vote(VOTE_NOTARISE, 2)), 'notarising two blocks is allowed').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_NOTARISE, 1)), 'the same block').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2, carol)), 'two voters').toBe('bad-evidence')
@@ -158,15 +163,15 @@ describe('R5, F-12: votes that contradict each other', () => {
   })
 })
 
-describe('producers, plots, invitations', () => {
-  it('a place among the producers is asked for and given up', () => {
+describe('producer, plot and invitation transactions', () => {
+  it('changes an agent\'s producer flag and rejects invalid or unchanged values', () => {
     const ask = (on: number, nonce = 0) => signed(alice, nonce, TX_PRODUCER, encode(ProducerPayload, { on }))
     expect(codeOf(ask(1)), 'founders are producers').toBe('no-change')
     expect(codeOf(ask(2))).toBe('malformed')
     expect(after([ask(0)]).agent(alice.publicKey)!.producer).toBe(0)
   })
 
-  it('a plot is registered once per owner and seed, with a power of two of leaves', () => {
+  it('registers a plot once per owner and seed, and only if its leaf count is a power of two', () => {
     const plot = (leaves: number, nonce = 0, leafFunction = 1, signer = alice) =>
       signed(signer, nonce, TX_PLOT, encode(PlotPayload, { seed: new Uint8Array(32), leaves, leafFunction, root: new Uint8Array(32) }))
     for (const leaves of [0, 1, 3, 2 ** 22]) expect(codeOf(plot(leaves)), `${leaves} leaves`).toBe('bad-plot')
@@ -178,7 +183,7 @@ describe('producers, plots, invitations', () => {
     expect(root.plots(), 'the parent state is untouched').toEqual([])
   })
 
-  it('only the authority invites, and only where invitations are needed', () => {
+  it('accepts invitations only from the authority and only in an invitation-only network', () => {
     const guest = signerAt(60)
     const invite = (signer: Signer, publicKey = guest.publicKey) =>
       signed(signer, 0, TX_INVITE, encode(InvitePayload, { publicKey, name: nameToBytes('Guest') }))
@@ -195,13 +200,13 @@ describe('producers, plots, invitations', () => {
   })
 })
 
-describe('an invitation is a place on the list, not a sign of life', () => {
+describe('invited agents', () => {
   const guest = signerAt(60)
   const rules = { authority, membership: MEMBERSHIP_INVITED, minCommittee: 1, epochLength: 4, lookahead: 3, heartbeatTtl: 100 }
   const invite = (net: TestNetwork, nonce: number, { publicKey }: Signer) =>
     signed(alice, nonce, TX_INVITE, encode(InvitePayload, { publicKey, name: nameToBytes('Guest') }), net.networkId)
 
-  it('guests who never come take no part of the quorum', () => {
+  it('gives no voting weight to invited agents that never send a heartbeat', () => {
     const net = createNetwork(1, rules)
     const guests = Array.from({ length: 5 }, (_, i) => signerAt(60 + i))
     const entries = chain(net, 24, height => (height === 2 ? guests.map((key, nonce) => invite(net, nonce, key)) : []))
@@ -209,9 +214,9 @@ describe('an invitation is a place on the list, not a sign of life', () => {
     expect(entries.at(-1)!.state!.agent(guest.publicKey)!.status).toBe(AGENT_INVITED)
   })
 
-  it('who comes has a seat from the next end of an epoch on', () => {
+  it('adds an invited agent to the set decided at the first epoch end after its heartbeat', () => {
     const net = createNetwork(1, rules)
-    // It takes turns, too.
+    // The guest may be chosen as a proposer, so the test network needs its key.
     net.signers.push(guest)
     const entries = chain(net, 12, (height, parent) => {
       if (height === 2) return [invite(net, 0, guest)]
@@ -222,7 +227,7 @@ describe('an invitation is a place on the list, not a sign of life', () => {
   })
 })
 
-/** A chain with the given transactions by height; the founders of the network propose. */
+/** Builds a chain with the given transactions at each height, proposed by the network's signers. */
 function chain(net: TestNetwork, heights: number, transactionsAt: (height: number, parent: BlockEntry) => Transaction[]): BlockEntry[] {
   const entries: BlockEntry[] = [net.tree.final]
   for (let height = 1; height <= heights; height++) {
@@ -234,7 +239,7 @@ function chain(net: TestNetwork, heights: number, transactionsAt: (height: numbe
   return entries
 }
 
-describe('PROTOCOL §8: a change of configuration', () => {
+describe('configuration changes', () => {
   const config = { ...genesis.config, slotMs: 900, blockIntervalMs: 1000 }
   const change = (signer: Signer, epoch: number, approvals: { voter: Uint8Array; signature: Uint8Array }[] = [], nonce = 0, wanted = config) =>
     signed(signer, nonce, TX_CONFIGURE, encode(ConfigurePayload, { epoch, config: wanted, approvals }))
@@ -244,7 +249,7 @@ describe('PROTOCOL §8: a change of configuration', () => {
       .map(signer => ({ voter: signer.publicKey, signature: signer.sign(configBytes(networkId, { epoch, config })) }))
       .sort((a, b) => (toHex(a.voter) < toHex(b.voter) ? -1 : 1))
 
-  it('by the authority, or by a quorum of the set in force; never sooner than the window in which sets are decided', () => {
+  it('accepts a change from the authority or a validator quorum, within the allowed range of epochs', () => {
     expect(codeOf(change(alice, soonest))).toBe('ok')
     expect(codeOf(change(alice, soonest - 1))).toBe('too-early')
     expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS)), 'a change that waits keeps every other one out').toBe('ok')
@@ -261,7 +266,7 @@ describe('PROTOCOL §8: a change of configuration', () => {
     expect(codeOf(change(alice, soonest, [], 1), after([change(alice, soonest)]))).toBe('already-scheduled')
   })
 
-  it('takes effect at exactly the first height of its epoch, on every branch, with the state kept (M053)', () => {
+  it('applies a change at exactly the first height of its epoch and preserves the supply', () => {
     const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
     const first = soonest * net.genesis.epochLength + 1
     const entries = chain(net, first + 2, height =>
@@ -277,7 +282,7 @@ describe('PROTOCOL §8: a change of configuration', () => {
   })
 })
 
-describe('an anchor by the authority', () => {
+describe('recovery checkpoints', () => {
   const anchorOn = (net: TestNetwork, entry: BlockEntry, signer = alice, validators = [alice, bob]) => {
     const nonce = entry.state!.agent(signer.publicKey)!.nonce
     const payload = encode(ReanchorPayload, {
@@ -290,7 +295,7 @@ describe('an anchor by the authority', () => {
   const net = createNetwork(4, { authority, heartbeatTtl: 1000 })
   const [, one, two] = chain(net, 2, () => []) as [BlockEntry, BlockEntry, BlockEntry]
 
-  it('stands in one of the next blocks and replaces all known sets', () => {
+  it('replaces all decided validator sets when it is included in a following block', () => {
     const block = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
     const state = net.tree.stateOf(block)!
     expect(block.transactions).toHaveLength(1)
@@ -298,7 +303,7 @@ describe('an anchor by the authority', () => {
     for (const set of state.sets) expect([...set.weights.keys()].sort()).toEqual([alice, bob].map(({ publicKey }) => toHex(publicKey)).sort())
   })
 
-  it('takes those whom it does not name out of the sets to come, until their next heartbeat', () => {
+  it('marks agents that it does not name as having left, until their next heartbeat', () => {
     let entry = addBlock(net.tree, makeBlock(net, two, { transactions: [anchorOn(net, two)] }))
     const statusOf = (signer: Signer) => net.tree.stateOf(entry)!.agent(signer.publicKey)!.status
     expect([alice, bob, carol, dave].map(statusOf)).toEqual([AGENT_ACTIVE, AGENT_ACTIVE, AGENT_LEFT, AGENT_LEFT])
@@ -307,7 +312,7 @@ describe('an anchor by the authority', () => {
     expect([carol, dave].map(statusOf)).toEqual([AGENT_ACTIVE, AGENT_LEFT])
   })
 
-  it('holds nowhere else, and from nobody else', () => {
+  it('accepts a checkpoint only from the authority and only with a valid validator list', () => {
     const included = (transaction: Transaction, parent: BlockEntry) => makeBlock(net, parent, { transactions: [transaction] }).transactions!.length
     expect(included(anchorOn(net, one), two), 'one block later, too').toBe(1)
     expect(included(anchorOn(net, two, bob), two), 'another key').toBe(0)
@@ -317,18 +322,19 @@ describe('an anchor by the authority', () => {
   })
 })
 
-describe('the next rules', () => {
+describe('rule upgrades', () => {
   const upgrade = (signer: Signer, version: number, nonce = 0) =>
     signTransaction(networkId, { kind: TX_UPGRADE, sender: signer.publicKey, nonce, fee: 0n, payload: encode(UpgradePayload, { version }) }, signer)
 
-  it('are the authority’s to ask for, one version after the other, and a program that does not know them says so', () => {
+  it('accepts upgrades only from the authority, one version at a time, and rejects unknown versions', () => {
     const steps = Array.from({ length: RULES_VERSION - STATE_VERSION }, (_, i) => upgrade(alice, STATE_VERSION + 1 + i, i))
     expect(codeOf(upgrade(bob, STATE_VERSION + 1))).toBe('not-authority')
     expect(codeOf(upgrade(alice, STATE_VERSION + 2))).toBe('no-change')
     const renewed = after(steps)
     expect(codeOf(upgrade(alice, RULES_VERSION, steps.length), renewed)).toBe('no-change')
     expect(codeOf(upgrade(alice, RULES_VERSION + 1, steps.length), renewed)).toBe('newer-rules')
-    // It is well formed all the same: whoever hands it on does nothing wrong.
+    // An upgrade to an unknown version is still well formed, so a peer that relays it is not at
+    // fault.
     expect(inspectTransaction(networkId, upgrade(alice, RULES_VERSION + 1)).ok).toBe(true)
   })
 })

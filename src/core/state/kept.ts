@@ -1,4 +1,7 @@
-/** Memories in the state that have a number and no place of their own: those of custom kinds, and what the rules themselves remember since they have had it. */
+/**
+ * Numbered byte records for state that has no field of its own in the schema: the memories of
+ * custom kinds, and data that later versions of the rules introduced.
+ */
 import { CustomRecord } from '../schema'
 import type { StateEdit, StateReader } from './worldState'
 
@@ -8,20 +11,24 @@ function placeOfKind(state: StateReader, number: number): number | null {
   return null
 }
 
-/** What is kept under this number; null: nothing yet. */
+/** Returns the bytes stored under this number, or null if there are none. */
 export function keptUnder(state: StateReader, number: number): Uint8Array | null {
   const place = placeOfKind(state, number)
   return place === null ? null : state.view.social.custom.getReadonly(place).data
 }
 
-/** What is kept under a number, read: once for all states that have the same there. */
+/**
+ * Returns a function that decodes the record with this number. The decoded value is cached across
+ * all states that share the record.
+ */
 export function reader<T extends object>(number: number, read: (kept: Uint8Array) => T): (state: StateReader) => T | null {
   const known = new WeakMap<object, T>()
   return state => {
     const place = placeOfKind(state, number)
     if (place === null) return null
     const record = state.view.social.custom.getReadonly(place)
-    // A record is never written to, only replaced (`keepUnder`), so its node stands for what it holds.
+    // `writeCustomRecord` replaces a record instead of mutating it, so its tree node is a valid
+    // cache key.
     const before = known.get(record.node)
     if (before !== undefined) return before
     const value = read(record.data)

@@ -14,7 +14,7 @@ const LOVE = 1
 const LIKE = 2
 const DISLIKE = 3
 const idOf = (recipe: string, format = 1) => memeId(format, utf8(recipe))
-/** A line, and a text under it. */
+/** Builds a drawing with one stroke and one text layer. */
 function drawing(text: string, format: typeof FORMAT_DRAWN | typeof FORMAT_REMIX = FORMAT_DRAWN): { format: number; recipe: Uint8Array } {
   const place = { x: 700, y: 900, size: 40, turn: 0, colour: 3, style: 0 }
   const layers = [
@@ -27,12 +27,12 @@ function drawing(text: string, format: typeof FORMAT_DRAWN | typeof FORMAT_REMIX
 }
 const placeOf = (room: Room, recipe: string) => memePlace(room.state, idOf(recipe))!
 
-describe('memes (T022, D-03, D-04)', () => {
-  it('what one is worth comes from its bytes and the state before it', () => {
+describe('memes', () => {
+  it('scores a meme from its bytes and the preceding state', () => {
     const room = new Room(4)
     room.say(room.meme(0, 'a cat that votes twice', { tags: [utf8('cat'), utf8('vote')] })).mine()
     const first = memeAt(room.state, placeOf(room, 'a cat that votes twice'))
-    // Nothing to compare with, no tag in the air, text: (300·1000 + 400·0 + 300·300)/1000.
+    // A text meme with no predecessor and no trending tag: (300·1000 + 400·0 + 300·300)/1000.
     expect(first).toMatchObject({ creativity: 1000, relevance: 0, virality: 300, quality: 390, height: 1, size: 22 })
     expect(toHex(first.id)).toBe(toHex(idOf('a cat that votes twice')))
     room.say(room.meme(1, 'a cat that votes twice!', { tags: [utf8('cat'), utf8('dog')], format: 2 })).mine()
@@ -42,7 +42,7 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(copy.quality).toBe(Math.floor((300 * copy.creativity + 400 * 250 + 300 * 400) / 1000))
   })
 
-  it('what is refused, by code', () => {
+  it('rejects invalid memes with the matching error code', () => {
     const room = new Room(4)
     const unknown = new Uint8Array(32).fill(3)
     expect(room.refusal(room.meme(0, 'x', { format: 6 }))).toBe('bad-meme')
@@ -62,7 +62,7 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(room.refusal(room.meme(1, 'x'))).toBe('already-published')
   })
 
-  it('T031, T032, T033, F-20: impact is computed from what is on the chain; friends and targets are moved by it', () => {
+  it('computes the impact of reactions and changes the trust of reacting and targeted agents', () => {
     const room = new Room(5)
     const harmless = drawing('mostly harmless')
     room.say(room.meme(0, '', { targets: [room.key(3), room.key(4)], ...harmless })).mine()
@@ -80,12 +80,13 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(trustIn(room.state, room.place(3), room.place(0), 2), 'too faint to remember').toBe(0)
     room.say(room.react(2, id, LIKE), room.react(3, id, DISLIKE)).mine()
     expect(influenceAt(room.state, place)).toMatchObject({ influence: impactOf(480, 1) + impactOf(480, 2) + impactOf(480, 3), virality: 1000 })
-    // The dislike of the third: 36 · −700/1000 moves the other target, too.
+    // The third reaction, a dislike with impact 36, also changes the other target's trust by 36 ·
+    // −700/1000.
     expect(trustIn(room.state, room.place(3), room.place(0), 3)).toBe(-40)
     expect(trustIn(room.state, room.place(4), room.place(0), 3)).toBe(-25)
   })
 
-  it('who refers to a meme has reacted to it; virality counts the last 32 blocks', () => {
+  it('counts a reference as a reaction and computes virality over the last 32 blocks', () => {
     const room = new Room(4)
     room.say(room.meme(0, 'parent')).mine()
     room.say(room.meme(1, '', { ...drawing('child', FORMAT_REMIX), references: [idOf('parent')] })).mine()
@@ -99,7 +100,7 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(influenceAt(room.state, placeOf(room, 'parent')).virality, 'the old reference is too old').toBe(500)
   })
 
-  it('fame: an eighth of the quality, halved every 32 blocks, 300 at most (D-14)', () => {
+  it('adds an eighth of a meme\'s quality as fame, which halves every 32 blocks', () => {
     const room = new Room(4)
     expect(influenceOf(room.state, room.place(0), 0)).toBe(250)
     room.say(room.meme(0, '', drawing('the first of its kind'))).mine()
@@ -112,7 +113,7 @@ describe('memes (T022, D-03, D-04)', () => {
     }
   })
 
-  it('a war needs three on both sides', () => {
+  it('records a meme war once there are three reactions on each side', () => {
     const room = new Room(7)
     room.say(room.meme(0, 'tabs or spaces')).mine()
     const id = idOf('tabs or spaces')
@@ -123,7 +124,7 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(wars()).toMatchObject([{ level: 6, participants: [room.key(0), room.key(6)], refs: [id] }])
   })
 
-  it('T021, F-25: drama is a ring; what leaves it is folded into one hash', () => {
+  it('keeps drama events in a ring buffer and folds evicted events into one hash', () => {
     const edit = new Room(1).state.edit()
     for (let height = 1; height <= MAX_DRAMA_EVENTS + 3; height++) recordDrama(edit, 'bribe', height, [])
     const { count, events, folded } = edit.finish().view.social.drama
@@ -135,7 +136,7 @@ describe('memes (T022, D-03, D-04)', () => {
     expect(events.getReadonly(0).toValue().height).toBe(MAX_DRAMA_EVENTS + 1)
   })
 
-  it(`S10: a meme has room for ${MAX_REACTIONS} reactions`, () => {
+  it(`limits a meme to ${MAX_REACTIONS} reactions (S10)`, () => {
     const room = new Room(MAX_REACTIONS + 2)
     room.say(room.meme(0, 'popular')).mine()
     for (let who = 1; who <= MAX_REACTIONS; who++) room.say(room.react(who, idOf('popular'), LIKE))
@@ -144,8 +145,8 @@ describe('memes (T022, D-03, D-04)', () => {
   })
 })
 
-describe('sketches', () => {
-  it('overlap is 1000 with itself, symmetric, and near the exact share of common shingles', () => {
+describe('similarity sketches', () => {
+  it('gives a symmetric overlap that is 1000 for equal content and close to the exact Jaccard similarity', () => {
     const shingles = (bytes: Uint8Array) => new Set(Array.from({ length: Math.max(0, bytes.length - 3) }, (_, i) => bytes.subarray(i, i + 4).join()))
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 200, maxLength: 900 }), fc.uint8Array({ minLength: 200, maxLength: 900 }), fc.nat(900), (a, b, cut) => {
@@ -156,21 +157,22 @@ describe('sketches', () => {
         const [x, y] = [shingles(a), shingles(mixed)]
         const common = [...x].filter(shingle => y.has(shingle)).length
         const exact = (1000 * common) / (x.size + y.size - common)
-        // Four standard deviations of a share estimated from 64 draws.
+        // The tolerance is about four standard deviations of a proportion estimated from 64
+        // samples.
         expect(Math.abs(overlap(one, other) - exact)).toBeLessThanOrEqual(280)
       }),
       { numRuns: 100 }
     )
   })
 
-  it('short contents have one, too', () => {
+  it('handles content that is shorter than one shingle', () => {
     expect(overlap(sketchOf(utf8('a')), sketchOf(utf8('a')))).toBe(1000)
     expect(overlap(sketchOf(utf8('a')), sketchOf(utf8('b')))).toBe(0)
   })
 })
 
-describe('trust (T019, D-14)', () => {
-  it('fades by a sixty-fourth every 32 blocks, to nothing after the steps that are counted', () => {
+describe('trust', () => {
+  it('decays by a sixty-fourth every 32 blocks and reaches zero after DECAY_STEPS steps', () => {
     expect(fadedTrust(1000, 0, 31)).toBe(1000)
     expect(fadedTrust(1000, 0, 32)).toBe(984)
     expect(fadedTrust(-1000, 31, 32), 'a step is a height, not an age').toBe(-984)
@@ -178,7 +180,7 @@ describe('trust (T019, D-14)', () => {
     expect(fadedTrust(1000, 0, 32 * DECAY_STEPS)).toBe(0)
   })
 
-  it('fading in one go or step by step is the same', () => {
+  it('decays to the same value in one step as in two', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1000, max: 1000 }), fc.nat(10_000), fc.nat(10_000), (trust, between, later) => {
         const middle = fadedTrust(trust, 0, between)
@@ -187,7 +189,7 @@ describe('trust (T019, D-14)', () => {
     )
   })
 
-  it('A → B and B → A are two; 64 are remembered, the faintest gives way; below 16 is forgotten', () => {
+  it('is directional, keeps the 64 strongest relations and drops values below 16', () => {
     const edit = new Room(70).state.edit()
     adjustTrust(edit, 0, 1, 100, 1)
     expect([trustIn(edit, 0, 1, 1), trustIn(edit, 1, 0, 1)]).toEqual([100, 0])

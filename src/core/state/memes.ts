@@ -1,4 +1,7 @@
-/** Memes: what one is worth by its bytes and the state before it, and what others make of it. No number of an author's own enters. */
+/**
+ * State transitions of memes: scoring, publishing and reactions. Scores are computed from the
+ * meme's bytes and the preceding state; the author supplies none of them.
+ */
 import { concat, equalBytes, utf8 } from '../bytes'
 import { taggedHash } from '../crypto/hash'
 import { MAX_MEMES, MAX_REACTIONS, MAX_SKETCHES } from '../limits'
@@ -12,7 +15,10 @@ import { overlap, sketchOf } from './sketch'
 import { activeAlliances, adjustTrust, fameAfter, TRUST_OF } from './trust'
 import type { StateEdit, StateReader, StateView } from './worldState'
 
-/** `points` are what the form alone adds to virality, milli. A remix names its parent as its first reference. */
+/**
+ * `points` is the base virality of the format, in permille. A remix names its parent as its first
+ * reference.
+ */
 export const MEME_FORMATS = [
   { number: 1, name: 'text', points: 300 },
   { number: 2, name: 'ascii', points: 400 },
@@ -22,31 +28,38 @@ export const MEME_FORMATS = [
 ] as const
 export const FORMAT_REMIX = 5
 
-/** `sentiment` −1000 … 1000; `trust` is what the creator's word is worth more to who reacts. A reference is a reaction, too: its author thought of the meme. */
+/**
+ * `sentiment` ranges from −1000 to 1000. `trust` is the change in the reacting agent's trust in the
+ * creator. Referring to a meme from another meme also counts as a reaction.
+ */
 export const REACTIONS = [
   { number: 1, name: 'love', sentiment: 1000, trust: TRUST_OF.love },
   { number: 2, name: 'like', sentiment: 500, trust: TRUST_OF.like },
   { number: 3, name: 'dislike', sentiment: -700, trust: TRUST_OF.dislike },
   { number: 4, name: 'reference', sentiment: 300, trust: TRUST_OF.like },
-  // Seen, and left alone: the meme spreads by it, nobody's trust moves.
+  // A neutral reaction spreads the meme without changing any agent's trust.
   { number: 5, name: 'neutral', sentiment: 0, trust: 0 }
 ] as const
 export const REACTION_REFERENCE = 4
 const REACTION_DISLIKE = 3
 
-/** Blocks that count as recent for tags, referrers and reactions. */
+/** Number of blocks for which a tag, reference or reaction counts as recent. */
 const RECENT_BLOCKS = 32
-/** Points per referrer or reaction that is recent, and per tag that others use. */
+/** Virality points per recent reaction or reference, and relevance points per trending tag. */
 const PER_REACTION = 200
 const PER_TAG = 250
-/** From so many reactions on a meme has all the impact that its quality allows: quality/5. */
+/**
+ * From this many reactions on, each reaction has the maximum impact: a fifth of the meme's quality.
+ */
 const FULL_IMPACT_REACTIONS = 8
-/** An eighth of a fifth. */
+/**
+ * Each of the first eight reactions raises the impact by an eighth of the maximum, or quality/40.
+ */
 const IMPACT_PART = 40
-/** Friends and foes from which a meme is a war. */
+/** A meme war starts when a meme has this many dislikes and this many other reactions. */
 const WAR_SIDE = 3
 
-/** The same content is the same meme, whoever publishes it with whatever caption. */
+/** The id depends only on the format and the content, not on the author or the caption. */
 export function memeId(format: number, recipe: Uint8Array): Uint8Array {
   return taggedHash('meme', concat(Uint8Array.of(format), recipe))
 }
@@ -69,7 +82,10 @@ function memeOrder({ memes }: StateView): OrderedList {
   }
 }
 
-/** Where a meme stands; null if it was never published, or so long ago that its record has given way. */
+/**
+ * Returns the position of a meme's record, or null if the meme was never published or its record
+ * has been overwritten.
+ */
 export function memePlace(state: StateReader, id: Uint8Array): number | null {
   return placeOf(memeOrder(state.view), state.index.memes, id)
 }
@@ -82,13 +98,13 @@ export function influenceAt(state: StateReader, place: number): MemeInfluence {
   return state.view.social.memeInfluence.getReadonly(place).toValue()
 }
 
-/** The newest memes, the newest first. */
+/** Yields the memes that are still in the ring buffer, newest first. */
 export function* recentMemes(state: StateReader): Iterable<MemeRecord> {
   const { count, records } = state.view.memes
   for (let number = count - 1; number >= 0 && count - number <= records.length; number--) yield records.getReadonly(number % MAX_MEMES).toValue()
 }
 
-/** Tags that are in the air: of recent memes, and what recent dramas are called. */
+/** Returns the trending tags: the tags of recent memes and the names of recent drama events. */
 function recentTags(state: StateReader, height: number): Uint8Array[] {
   const tags: Uint8Array[] = []
   let looked = 0
@@ -110,7 +126,7 @@ function viralityOf(format: number, reactions: number): number {
 
 export type Score = Pick<MemeRecord, 'creativity' | 'relevance' | 'virality' | 'quality'>
 
-/** The part that every node agrees about. */
+/** Computes the deterministic scores of a meme, on which every node agrees. */
 export function scoreMeme(state: StateReader, payload: Pick<MemePayload, 'format' | 'recipe' | 'tags'>, height: number): Score {
   const sketch = sketchOf(payload.recipe)
   const { sketches } = state.view.memes
@@ -123,7 +139,9 @@ export function scoreMeme(state: StateReader, payload: Pick<MemePayload, 'format
   return { creativity, relevance, virality, quality: Math.floor((300 * creativity + 400 * relevance + 300 * virality) / 1000) }
 }
 
-/** The meme gets its record, its creator its fame, and the memes that it refers to a reaction. */
+/**
+ * Stores a meme, adds to its creator's fame and records a reaction to each meme that it refers to.
+ */
 export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemePayload, height: number): void {
   const { memes, social } = edit.view
   const { records, sketches } = memes
@@ -157,7 +175,10 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   for (const reference of references) refer(edit, creator, reference, height)
 }
 
-/** Who refers to a meme of somebody else has reacted to it, unless it has already or the meme has all the reactions that count. */
+/**
+ * Counts a reference as a reaction, unless the creator refers to its own meme, has already reacted,
+ * or the meme has the maximum number of reactions.
+ */
 function refer(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
   const place = memePlace(edit, reference)
   const author = edit.place(creator)
@@ -168,8 +189,9 @@ function refer(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, heig
 }
 
 /**
- * A reaction counts by its meme's quality and by how many have come so far, and reaches whom the meme was meant for.
- * @param place of the meme
+ * Records a reaction. Its impact grows with the meme's quality and number of reactions, and changes
+ * how much the meme's targets trust the creator.
+ * @param position the position of the meme's record
  */
 export function react(edit: StateEdit, reactor: Uint8Array, place: number, kind: number, height: number): void {
   const meme = memeAt(edit, place)
@@ -202,7 +224,7 @@ function influenceAfter(edit: StateEdit, place: number): MemeInfluence['reaction
     .map(reaction => reaction.toValue())
 }
 
-/** What the n-th reaction to a meme of this quality moves, 0 … 200. */
+/** Returns the impact, from 0 to 200, of the n-th reaction to a meme of this quality. */
 export function impactOf(quality: number, reactions: number): number {
   return Math.floor((quality * Math.min(reactions, FULL_IMPACT_REACTIONS)) / IMPACT_PART)
 }

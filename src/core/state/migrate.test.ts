@@ -21,14 +21,14 @@ interface Stored {
 const stored = JSON.parse(readFileSync(new URL('../../../vectors/state-v2.json', import.meta.url), 'utf8')) as Stored
 const read = () => readState(fromHex(stored.bytes)!, new StateIndex())
 
-describe('a state that version 2 wrote (T086)', () => {
-  it('is told by its first bytes, and has the root that its block’s header had', () => {
+describe('migration of a version 2 state', () => {
+  it('detects the version from the first bytes and computes the root in the original block header', () => {
     const { version, writtenRoot } = read()
     expect(version).toBe(2)
     expect(toHex(writtenRoot)).toBe(stored.root)
   })
 
-  it('keeps all that was in it', () => {
+  it('preserves the contents of the old state', () => {
     const { state } = read()
     expect(state.height).toBe(stored.height)
     expect(String(state.treasury)).toBe(stored.treasury)
@@ -49,7 +49,7 @@ describe('a state that version 2 wrote (T086)', () => {
     expect(toHex(state.blockRecord(stored.height - 1)!.parentHash)).toBe(toHex(state.blockRecord(stored.height - 2)!.hash))
   })
 
-  it('is a state of today: it encodes, decodes to the same root, and knows who is not registered', () => {
+  it('produces a current state that round-trips with the same root and can look up unregistered keys', () => {
     const { state } = read()
     const again = readState(state.encode(), new StateIndex())
     expect(again.version).toBe(3)
@@ -59,12 +59,12 @@ describe('a state that version 2 wrote (T086)', () => {
     expect(again.state.agent(new Uint8Array(32).fill(1))).toBeNull()
   })
 
-  it('bytes that are neither are refused', () => {
+  it('throws on bytes that are not a state of any version', () => {
     expect(() => readState(new Uint8Array(40), new StateIndex())).toThrow()
     expect(() => readState(fromHex(stored.bytes)!.slice(0, -1), new StateIndex())).toThrow()
   })
 
-  it('a state of today is read as it is', () => {
+  it('reads a current state unchanged', () => {
     const { state } = new Room(4).mine()
     expect(toHex(readState(state.encode(), new StateIndex()).writtenRoot)).toBe(toHex(state.root))
   })

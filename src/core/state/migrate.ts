@@ -1,6 +1,10 @@
 /**
- * States as earlier versions wrote them. A version is told by the first two bytes: version 2 begins with its number, later ones with the offset of their first subtree.
- * What a version did not know begins as it would have at registration; whatever it did know is kept, and its root is computed by its own schema, to be held against its block.
+ * Reads states written with earlier schema versions.
+ *
+ * The first two bytes identify the version: version 2 starts with its version number, and later
+ * versions start with the offset of their first subtree. Existing fields are preserved, and new
+ * fields get the values that they would have had at registration. The original root is computed
+ * with the original schema, so that it can be compared with the block header.
  */
 import { STATE_VERSION } from './version'
 import { assert } from '../result'
@@ -27,7 +31,7 @@ const U16 = new UintNumberType(2)
 const U32 = new UintNumberType(4)
 const U64 = new UintBigintType(8)
 
-/** Version 2, of 2025: one flat container. Never to be changed. */
+/** The version 2 schema, which is a single flat container. It must never change. */
 const AgentV2 = new ContainerNodeStructType({
   publicKey: Bytes32,
   name: Bytes32,
@@ -42,7 +46,10 @@ const AgentV2 = new ContainerNodeStructType({
   missed: U32,
   producer: new UintNumberType(1)
 })
-/** Hashes of the newest blocks; that of height h stands at h mod this. */
+/**
+ * Number of recent block hashes in version 2. The hash of height h is at position h modulo this
+ * number.
+ */
 const RECENT_V2 = 256
 const StateV2 = new ContainerType({
   schemaVersion: U16,
@@ -62,15 +69,15 @@ const StateV2 = new ContainerType({
 })
 type StateV2 = ValueOf<typeof StateV2>
 
-/** A state as it is needed today, and the root that it had when it was written. */
+/** A state in the current schema, together with the root that it had when it was written. */
 export interface ReadState {
   state: WorldState
-  /** Of the schema that wrote it. */
+  /** The schema version that the state was written with. */
   version: number
   writtenRoot: Uint8Array
 }
 
-/** @throws an error of the library for bytes that are no state of any version */
+/** @throws an SSZ library error if the bytes are not a state of any known version */
 export function readState(bytes: Uint8Array, index: StateIndex): ReadState {
   if (bytes[0] === 2 && bytes[1] === 0) {
     const old = StateV2.deserialize(bytes)
@@ -118,7 +125,9 @@ function fromV2(old: StateV2, index: StateIndex): WorldState {
   return WorldState.of(State.toViewDU(value), index)
 }
 
-/** Version 2 kept hashes alone: what else a block was is not known any more. */
+/**
+ * Builds a block record from version 2 data, which has only block hashes. Unknown fields are zero.
+ */
 function recordV2(hash: Uint8Array, place: number, height: number, recent: readonly Uint8Array[]): BlockRecord {
   const unknown = new Uint8Array(32)
   const newest = height - 1

@@ -1,14 +1,20 @@
 /**
- * A list of records that also is a chain in the order of their keys: every record names the place of the one with the next higher key ("indexed Merkle
- * list"). So the tree itself proves both that a key is there (its record) and that it is not (the record below it, which names one above). Nothing has to be sorted when a
- * record comes: it is appended, and its neighbour's pointer changes.
+ * An indexed Merkle list: an append-order list whose records also form a linked list in key order.
  *
- * Where a key stands is looked up in a `KeyIndex`, a cache for all branches at once that is never believed: each look-up is checked against the records.
+ * Each record points to the record with the next higher key. The tree can therefore prove that a
+ * key is present, with its record, and that a key is absent, with the record whose pointer skips
+ * it. Inserting needs no sorting: the record is appended and its predecessor's pointer is updated.
+ *
+ * A `KeyIndex` caches the positions of keys for all branches of the chain. It is never trusted;
+ * every lookup is checked against the records.
  */
 import { compareBytes, equalBytes, fromHex, hexOf, toHex } from '../bytes'
 import { assert } from '../result'
 
-/** The list, as far as its order needs it. Places count from 0; pointers are 1 + a place, 0 after the last. */
+/**
+ * The operations needed to maintain the key order. Positions start at 0. A pointer is a position
+ * plus 1, and the pointer 0 ends the list.
+ */
 export interface OrderedList {
   readonly length: number
   /** Pointer to the record with the lowest key. */
@@ -18,14 +24,17 @@ export interface OrderedList {
   setNext(place: number, next: number): void
 }
 
-/** Where a key has been seen, on whichever branch. */
+/** A cache of the positions at which each key has been seen, on any branch of the chain. */
 export class KeyIndex {
   readonly #places = new Map<string, number[]>()
-  /** All keys, hex, ascending; null until somebody asks for neighbours. */
+  /** All keys in hex, in ascending order. Null until the first call to `below`. */
   #sorted: string[] | null = null
   #followed: { other: KeyIndex; told: (place: number) => void } | null = null
 
-  /** Answers from another index, and tells which places it gave away. What is noted here stays here. */
+  /**
+   * Makes this index fall back to `other`, and calls `onLookup` with every position that `other`
+   * returns. Writes to this index do not affect `other`.
+   */
   follow(other: KeyIndex, told: (place: number) => void): void {
     this.#followed = { other, told }
   }
@@ -39,7 +48,9 @@ export class KeyIndex {
     } else if (!places.includes(place)) places.push(place)
   }
 
-  /** The key has gone from its place on one branch; others may still have it there, and ask the list itself. */
+  /**
+   * Removes a cached position. A branch that still has the key there finds it by walking the list.
+   */
   forget(key: Uint8Array, place: number): void {
     const name = toHex(key)
     const left = (this.#places.get(name) ?? []).filter(other => other !== place)
@@ -60,7 +71,7 @@ export class KeyIndex {
     return own === undefined ? known : [...own, ...known]
   }
 
-  /** Keys below this one, the highest first. */
+  /** Yields the cached keys that are less than `key`, in descending order. */
   *below(key: Uint8Array): Iterable<Uint8Array> {
     if (this.#followed !== null) {
       yield* this.#followed.other.below(key)
@@ -71,7 +82,7 @@ export class KeyIndex {
   }
 }
 
-/** How many of the sorted names come before this one. */
+/** Returns the number of sorted strings that are less than `hex`. */
 function lowerBound(sorted: readonly string[], name: string): number {
   let low = 0
   let high = sorted.length
@@ -90,7 +101,10 @@ function knownPlace(list: OrderedList, index: KeyIndex, key: Uint8Array): number
   return null
 }
 
-/** Pointer (1 + place) to the record with the highest key below this one; 0 if there is none. Its successor is not below the key: that is checked. */
+/**
+ * Returns the pointer to the record with the highest key below `key`, or 0 if there is none. The
+ * result is verified by checking that its successor's key is not below `key`.
+ */
 function neighbourBelow(list: OrderedList, index: KeyIndex, key: Uint8Array): number {
   let below = 0
   for (const candidate of index.below(key)) {
@@ -99,7 +113,7 @@ function neighbourBelow(list: OrderedList, index: KeyIndex, key: Uint8Array): nu
     below = place + 1
     break
   }
-  // The index may not know every record; the chain does.
+  // The index may be incomplete, so follow the linked list the rest of the way.
   for (let next = after(list, below); next !== 0 && compareBytes(list.keyAt(next - 1), key) < 0; next = after(list, below)) below = next
   return below
 }
@@ -108,7 +122,10 @@ function after(list: OrderedList, pointer: number): number {
   return pointer === 0 ? list.first : list.nextAt(pointer - 1)
 }
 
-/** @returns the place of the record with this key; null when the order proves that there is none */
+/**
+ * @returns the position of the record with this key, or null if the key order proves that it is
+ *   absent
+ */
 export function placeOf(list: OrderedList, index: KeyIndex, key: Uint8Array): number | null {
   const known = knownPlace(list, index, key)
   if (known !== null) return known
@@ -119,8 +136,8 @@ export function placeOf(list: OrderedList, index: KeyIndex, key: Uint8Array): nu
 }
 
 /**
- * Makes room in the order for a record that will stand at `place`.
- * @returns what the new record has to name as its next
+ * Links a new record, to be stored at `position`, into the key order.
+ * @returns the `next` pointer for the new record
  */
 export function linkAt(list: OrderedList, index: KeyIndex, key: Uint8Array, place: number): number {
   const below = neighbourBelow(list, index, key)
@@ -131,7 +148,7 @@ export function linkAt(list: OrderedList, index: KeyIndex, key: Uint8Array, plac
   return next
 }
 
-/** Takes the record at this place out of the order; its place may be written anew afterwards. */
+/** Removes the record at `position` from the key order, so that it can be overwritten. */
 export function unlink(list: OrderedList, index: KeyIndex, place: number): void {
   const key = list.keyAt(place)
   const below = neighbourBelow(list, index, key)
@@ -140,7 +157,10 @@ export function unlink(list: OrderedList, index: KeyIndex, place: number): void 
   else list.setNext(below - 1, list.nextAt(place))
 }
 
-/** `next` pointers for records whose keys are given in the order of their places, and the pointer to the first. */
+/**
+ * Computes the `next` pointers and the pointer to the first record, given all keys in position
+ * order.
+ */
 export function chainOf(keys: readonly Uint8Array[]): { first: number; next: number[] } {
   const order = keys.map((key, place) => ({ key, place })).sort((a, b) => compareBytes(a.key, b.key))
   const next = Array.from({ length: keys.length }, () => 0)

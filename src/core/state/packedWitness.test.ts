@@ -14,7 +14,10 @@ import { packWitness, unpackWitness } from './packedWitness'
 import { checkWitness, makeWitness, WITNESS_ERRORS } from './witness'
 import { PackedWitness, StateWitness } from './witnessSchema'
 
-/** `UPDATE_VECTORS=1 npx vitest run src/core/state/packedWitness.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * src/core/state/packedWitness.test.ts`.
+ */
 const FILE = new URL('../../../vectors/witness.json', import.meta.url)
 
 const sha256 = (...parts: Uint8Array[]): Uint8Array => new Uint8Array(createHash('sha256').update(Buffer.concat(parts)).digest())
@@ -34,7 +37,10 @@ function witnessOf(step: Step): StateWitness {
   return made.value
 }
 
-/** What a light node does with the bytes. @returns the new root, or why not */
+/**
+ * Decodes, unpacks and verifies a witness as a light node does.
+ * @returns the new root, or the error code
+ */
 function check(step: Step, packed: PackedWitness, oldRoot = step.parent.header.stateRoot): string {
   const read = decode(PackedWitness, encode(PackedWitness, packed))
   const witness = read.ok ? unpackWitness(read.value) : read
@@ -42,8 +48,8 @@ function check(step: Step, packed: PackedWitness, oldRoot = step.parent.header.s
   return result.ok ? toHex(result.value) : result.code
 }
 
-describe('a packed witness (T041)', () => {
-  it('is the witness, in a small part of the bytes, whatever the block does', () => {
+describe('packed witness', () => {
+  it('unpacks to the original witness and is less than a fifth of its size', () => {
     for (const step of steps.slice(0, 5)) {
       const witness = witnessOf(step)
       const packed = packWitness(witness)
@@ -53,7 +59,7 @@ describe('a packed witness (T041)', () => {
     }
   })
 
-  it('has the bytes that other builds write and read, and so has the whole one', () => {
+  it('matches the stored vectors in both packed and unpacked form', () => {
     const witness = witnessOf(steps[0]!)
     const whole = encode(StateWitness, witness)
     const made = { whole: { bytes: whole.length, sha256: toHex(sha256(whole)) }, packed: toHex(encode(PackedWitness, packWitness(witness))) }
@@ -65,7 +71,7 @@ describe('a packed witness (T041)', () => {
     expect(read.ok && unpackWitness(read.value)).toEqual({ ok: true, value: witness })
   })
 
-  it('has one spelling', () => {
+  it('accepts only the canonical packing', () => {
     const { nodes, ...rest } = packWitness(witnessOf(steps[0]!))
     const codeOf = (bytes: readonly number[]) => {
       const read = unpackWitness({ ...rest, nodes: Uint8Array.from(bytes) })
@@ -79,14 +85,16 @@ describe('a packed witness (T041)', () => {
     expect(codeOf([...Array.from({ length: MAX_WITNESS_LEAVES / 128 }, () => 255), 128])).toBe('malformed-witness')
   })
 
-  describe('is checked as strictly as the whole one', () => {
-    /** The last block of an epoch: it reads the sets that vote, key by key. */
+  describe('verification after unpacking', () => {
+    /** The last block of an epoch, which reads every entry of the validator sets. */
     const last = () => steps.find(({ block }) => block.height === 4)!
-    /** Where a member's key stands in the last of these sets; its weight follows. */
+    /**
+     * The index of the leaf with a validator's key in the last set. The next leaf is its weight.
+     */
     const memberAt = ({ leaves }: StateWitness): number =>
       leaves.findLastIndex((leaf, i: number) => equalBytes(leaf, room.key(1)) && equalBytes(leaves[i + 1]!, chunk(1)))
 
-    /** The member's entry, two nodes under one, gives way to one node. */
+    /** Replaces the two leaves of the validator's entry with a single node. */
     function withEntry(witness: StateWitness, node: Uint8Array): StateWitness {
       const at = memberAt(witness)
       const bits = [...witness.descriptor].flatMap(byte => Array.from({ length: 8 }, (_, i) => (byte >>> (7 - i)) & 1))
@@ -97,7 +105,7 @@ describe('a packed witness (T041)', () => {
       return { ...witness, descriptor: bytes, leaves: witness.leaves.toSpliced(at, 2, node) }
     }
 
-    it('a forged member, another weight, a member too few, one that is kept back, and another state', () => {
+    it('rejects a forged, reweighted, removed or withheld validator, and a witness for another state', () => {
       const step = last()
       const witness = witnessOf(step)
       const at = memberAt(witness)
@@ -108,13 +116,13 @@ describe('a packed witness (T041)', () => {
       expect(codeOf({ leaves: leaves.with(at, signerAt(99).publicKey) })).toBe('wrong-old-root')
       expect(codeOf({ leaves: leaves.with(at + 1, chunk(2)) })).toBe('wrong-old-root')
       expect(codeOf(withEntry(witness, new Uint8Array(32)))).toBe('wrong-old-root')
-      // The root is right, and the rule that asks for the member gets no answer.
+      // The root still matches, but the rule that needs the validator's entry cannot read it.
       expect(codeOf(withEntry(witness, sha256(room.key(1), chunk(1))))).toBe('incomplete-witness')
       expect(check(step, packWitness(witness), steps[0]!.parent.header.stateRoot)).toBe('wrong-old-root')
       expect(check(steps[0]!, packWitness(witness))).toBe('wrong-old-root')
     })
 
-    it('any bent byte, each with a reason', () => {
+    it('rejects a flipped bit in the packed nodes with a known error code', () => {
       const step = last()
       const packed = packWitness(witnessOf(step))
       const reasons = new Set<string>()

@@ -1,6 +1,9 @@
 /**
- * A witness in a twelfth of its bytes, for the wire. Most nodes are those of agents' records: short numbers in chunks of 32
- * bytes, and chunks of nothing. Packed, each node is told by what its reader cannot write down by itself. Unpacked, it is the same `StateWitness`, and that is what is checked.
+ * Compresses a witness for the wire, to about a twelfth of its size.
+ *
+ * Most nodes come from agent records and are either small numbers padded to 32 bytes or all zeros.
+ * The packed form omits every byte that the receiver can reconstruct. Unpacking restores the same
+ * `StateWitness`, and verification runs on that.
  */
 import { equalBytes, toHex } from '../bytes'
 import { MAX_WITNESS_LEAVES } from '../limits'
@@ -9,17 +12,24 @@ import type { Result } from '../result'
 import { zeroNode } from '../ssz'
 import type { PackedWitness, StateWitness } from './witnessSchema'
 
-/** Bytes of a node. A code up to this one is how many of them follow; the others are zeros. */
+/**
+ * The size of a node. A code up to this value is the number of literal bytes that follow; the
+ * node's remaining bytes are zero.
+ */
 const NODE_BYTES = 32
-/** Codes from this one on count chunks of zeros, one more than the code is above it. Those below it and above NODE_BYTES name the root of an empty subtree, by its depth. */
+/**
+ * A code from this value upwards encodes a run of `code - ZERO_RUN_CODE + 1` zero nodes. A code
+ * between NODE_BYTES and this value encodes the root of an empty subtree of depth `code -
+ * NODE_BYTES`.
+ */
 const ZEROS = 128
-/** The most that one byte can count from ZEROS on. */
+/** The longest run of zero nodes that one code can represent. */
 const MAX_ZEROS = 256 - ZEROS
 
-/** Codes of the roots of empty subtrees, by root, hex. */
+/** Maps the root of an empty subtree, in hex, to its code. */
 const emptyRoots = new Map(Array.from({ length: ZEROS - NODE_BYTES - 1 }, (_, i) => [toHex(zeroNode(i + 1).root), NODE_BYTES + 1 + i] as const))
 
-/** Bytes up to the last one that is not zero. */
+/** Returns the length of a node without its trailing zeros. */
 function bytesOf(node: Uint8Array): number {
   let length = node.length
   while (length > 0 && node[length - 1] === 0) length--
@@ -29,7 +39,7 @@ function bytesOf(node: Uint8Array): number {
 function packNodes(nodes: readonly Uint8Array[]): Uint8Array {
   const packed = new Uint8Array(nodes.length * (1 + NODE_BYTES))
   let end = 0
-  /** Chunks of zeros that the last code counts. */
+  /** The length of the run of zero nodes that the last code represents. */
   let zeros = 0
   for (const node of nodes) {
     const length = bytesOf(node)
@@ -49,7 +59,7 @@ function packNodes(nodes: readonly Uint8Array[]): Uint8Array {
   return packed.slice(0, end)
 }
 
-/** @returns null for what packs no nodes, or too many */
+/** @returns null if the bytes are not a canonical packing or contain too many nodes */
 function unpackNodes(packed: Uint8Array): Uint8Array[] | null {
   const nodes: Uint8Array[] = []
   for (let at = 0; at < packed.length;) {
@@ -65,7 +75,8 @@ function unpackNodes(packed: Uint8Array): Uint8Array[] | null {
       at += code
     }
   }
-  // One spelling, as everywhere: what was cut short, and zeros that were written out, do not come back.
+  // Accept only the canonical encoding. Repacking detects truncated input and explicit trailing
+  // zeros.
   return equalBytes(packNodes(nodes), packed) ? nodes : null
 }
 
@@ -73,7 +84,7 @@ export function packWitness({ leaves, ...rest }: StateWitness): PackedWitness {
   return { ...rest, nodes: packNodes(leaves) }
 }
 
-/** @returns `malformed-witness`, or a witness of which nothing is known yet */
+/** @returns the witness, which is not yet verified, or `malformed-witness` */
 export function unpackWitness({ nodes, ...rest }: PackedWitness): Result<StateWitness> {
   const leaves = unpackNodes(nodes)
   return leaves === null ? fail('malformed-witness', 'its nodes are not packed as they should be') : ok({ ...rest, leaves })

@@ -1,4 +1,4 @@
-/** The register of space: bounded for one owner and for all, at a cost that does not grow with it. */
+/** Tests the limits of the plot registry, per owner and in total, and its index by owner. */
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../bytes'
 import { encode } from '../codec'
@@ -42,15 +42,15 @@ function after(transactions: Transaction[], state: WorldState, height: number): 
   return context.state.finish()
 }
 
-/** All places taken by one owner. */
+/** Returns a state in which one owner fills the whole plot registry. */
 function fullOf(owner: Signer): WorldState {
   const edit = root.edit()
   for (let i = 0; i < MAX_PLOTS; i++) edit.appendPlot(plotOf(owner, i))
   return edit.finish()
 }
 
-describe('the register of space', () => {
-  it('of one owner it keeps the newest plots, whatever it goes on registering', () => {
+describe('plot registry', () => {
+  it('keeps only an owner\'s newest plots once it reaches the per-owner limit', () => {
     const many = Array.from({ length: MAX_PLOTS_PER_OWNER + 3 }, (_, i) => register(alice, i))
     const state = many.reduce((parent, transaction, i) => after([transaction], parent, i + 1), after([register(bob, 0)], root, 1))
     expect(state.plots()).toHaveLength(1 + MAX_PLOTS_PER_OWNER)
@@ -61,7 +61,7 @@ describe('the register of space', () => {
     expect(codeOf(register(alice, 0, 19), state, 20), 'one that has given way').toBe('ok')
   })
 
-  it('knows whose plots are where on every branch, and after a restart', () => {
+  it('finds each owner\'s plots on every branch and after a restart', () => {
     const [left, right] = [after([register(alice, 0), register(bob, 0)], root, 1), after([register(bob, 0), register(bob, 1), register(alice, 0)], root, 1)]
     const placesOf = (state: WorldState) => [alice, bob, carol].map(({ publicKey }) => state.plotPlaces(publicKey))
     for (let i = 0; i < 2; i++) {
@@ -72,7 +72,7 @@ describe('the register of space', () => {
     expect(placesOf(WorldState.decode(right.encode(), new StateIndex()))).toEqual(placesOf(right))
   })
 
-  it('when it is full, the plots of those who left, or were not heard from, make room', () => {
+  it('evicts plots of departed or silent owners when it is full', () => {
     const full = fullOf(bob)
     expect(codeOf(register(alice, 0), full, 10), 'its owner is here').toBe('registry-full')
     const silent = after([register(alice, 0)], full, 17)

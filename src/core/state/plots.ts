@@ -1,26 +1,30 @@
-/** Whose plots stand where in the register of space. */
+/** Indexes the plot registry by owner. */
 import { hexOf } from '../bytes'
 import type { Plot } from '../schema'
 import type { MerkleNode } from '../ssz'
 import { visitChanges } from './changedPlaces'
 
-/** The register, as far as it is needed here. */
+/** The subset of the plot registry's view that the index uses. */
 interface PlotList {
   readonly node: MerkleNode
   readonly type: Parameters<typeof visitChanges>[0] & { readonly elementType: { tree_toValue(node: MerkleNode): Plot } }
 }
 
 /**
- * Places by owner, for all branches at once. Whoever asks about another version of the register than the last one pays for what differs between the two: nothing is kept for each
- * state, and a registration does not read all others.
+ * Maps owners to plot positions, for all branches of the chain. A query first applies the
+ * difference between the requested registry and the one queried last. The index therefore stores
+ * nothing per state, and registering a plot does not read all other plots.
  */
 export class PlotIndex {
   #node: MerkleNode | null = null
-  /** Public keys, hex, by place. */
+  /** The owner's public key, in hex, for each position. */
   readonly #owners: (string | null)[] = []
   readonly #places = new Map<string, Set<number>>()
 
-  /** @returns in no order that other nodes would know, and only until the next question */
+  /**
+   * @returns the owner's positions, in an order that may differ between nodes. The result is valid
+   *   only until the next call.
+   */
   placesOf(owner: Uint8Array, { type, node }: PlotList): Iterable<number> {
     visitChanges(type, this.#node, node, (place, _before, after) =>
       this.#note(place, after === null ? null : hexOf(type.elementType.tree_toValue(after).owner))

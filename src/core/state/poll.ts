@@ -1,14 +1,17 @@
-/** A question to the room, and who answers what: the custom kind that comes with the playground. One poll at a time; a new one replaces an old one that is over. */
+/**
+ * The built-in custom kind: a poll in which one agent asks a question and agents choose an answer.
+ * Only one poll is open at a time, and a new poll replaces a closed one.
+ */
 import { PollAction, PollMemory } from '../schema'
 import { isText } from '../text'
 import type { CustomKind } from './customKind'
 
-/** The two steps of a poll, as its actions name them. */
+/** Values of an action's `step` field: ask a question, or answer it. */
 export const POLL_ASK = 1
 export const POLL_ANSWER = 2
-/** Blocks for which a question is open. */
+/** Number of blocks for which a poll stays open. */
 export const POLL_BLOCKS = 128
-/** Characters of a question and of an answer to choose: what fits a phone. */
+/** Maximum lengths of a question and of an answer option, chosen to fit a phone screen. */
 const MAX_QUESTION = 140
 const MAX_OPTION = 40
 

@@ -10,8 +10,11 @@ import { PAGE_RULES, SHARE_RULES } from './version'
 const RULES = { schemaVersion: SHARE_RULES, minCommittee: 1, heartbeatTtl: 1000 }
 const MAKING_BLOCKS = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
-describe('a pool (S088)', () => {
-  /** Three founders with plots of 1 : 3 : 4 parts of the space, who show it for so many heights. The first two mine together, and share everything. */
+describe('mining pool', () => {
+  /**
+   * Runs three founders that submit shares for `heights` blocks, with plots in the ratio 1 : 2 : 2.
+   * The first two form a pool that shares the whole reward.
+   */
   function mined(heights, change = {}) {
     const network = createSpaceNetwork([256, 512, 512], RULES)
     const room = new Room(3, { ...network.genesis, ...change })
@@ -34,27 +37,27 @@ describe('a pool (S088)', () => {
   }
 
   it(
-    'shares each reward by what its members have proved, whoever made the block',
+    'divides each reward by proved space, regardless of which member proposed the block',
     { tags: 'slow' },
     () => {
       const { room, made, earned } = mined(60)
       const reward = Number(room.network.genesis.blockReward)
       expect(earned[2], 'who is in no pool keeps all').toBe(made[2] * reward)
       expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
-      // One to two, as their plots are.
+      // The earnings have the same 1 : 2 ratio as the plots.
       expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)
     },
     60_000
   )
 
-  it('before anybody has shown space, and for any other purpose, all but the maker have equal parts', () => {
+  it('gives equal weights to all members except the proposer while no space is proved, for every purpose', () => {
     const { state } = makeBlock(createSpaceNetwork([256, 256], RULES), createSpaceNetwork([256, 256], RULES).tree.final)
     const members = [0, 1, 2].map(i => signerAt(i).publicKey)
     const others = [1, 2].map(i => ({ member: signerAt(i).publicKey, weight: 1n }))
     for (const purpose of ALLIANCE_PURPOSES.keys()) expect(partsOf(state, { purpose: purpose + 1, members }, members[0])).toEqual(others)
   })
 
-  it('may promise the whole reward; any other alliance, and a pool in a network of older rules, half of it', () => {
+  it('lets a pool share the whole reward, but other alliances and pools under older rules only half', () => {
     const refusal = (purpose, rewardShare, schemaVersion) => {
       const room = new Room(2, { schemaVersion })
       return room.refusal(room.alliance(0, [0, 1], { purpose, terms: { ...TERMS, rewardShare } }))

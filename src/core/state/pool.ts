@@ -1,6 +1,9 @@
 /**
- * Mining together. An alliance for making blocks that promises a part of the reward is a pool: that part goes to all of its members, the maker too, by the space that each has proved lately. Nobody has
- * to trust anybody: the chain has counted the shares itself (provedSpace.ts).
+ * Divides the shared part of a block reward among the members of an alliance.
+ *
+ * A block-production alliance that shares rewards is a mining pool. The shared part goes to all
+ * members, including the proposer, in proportion to the space that each has recently proved.
+ * Members need not trust each other, because the chain counts their shares (see provedSpace.ts).
  */
 import { equalBytes } from '../bytes'
 import type { AllianceOffer } from '../schema'
@@ -8,10 +11,13 @@ import { ALLIANCE_PURPOSES } from './alliances'
 import { ledgerOf } from './provedSpace'
 import type { StateReader } from './worldState'
 
-/** As an offer numbers them, from 1 on. */
+/** Offers number their purposes from 1. */
 const MAKING_BLOCKS = ALLIANCE_PURPOSES.indexOf('blockProduction') + 1
 
-/** Whether what it promises goes by space. @param knowsShares as the rules in force say */
+/**
+ * Whether the alliance divides rewards by proved space.
+ * @param knowsShares whether the current rules support shares
+ */
 export const isPool = ({ purpose }: Pick<AllianceOffer, 'purpose'>, knowsShares: boolean): boolean => knowsShares && purpose === MAKING_BLOCKS
 
 export interface Part {
@@ -19,7 +25,10 @@ export interface Part {
   readonly weight: bigint
 }
 
-/** Who gets what of the reward of one of them. Where nobody has shown any space, and in any other alliance, it is equal parts for all but the maker. */
+/**
+ * Returns each member's weight in the shared part of the proposer's reward. If the alliance is not
+ * a pool, or no member has proved any space, all members except the proposer have equal weight.
+ */
 export function partsOf(state: StateReader, offer: Pick<AllianceOffer, 'purpose' | 'members'>, maker: Uint8Array): Part[] {
   if (isPool(offer, state.knowsShares)) {
     const space = new Map(ledgerOf(state).provers.map(prover => [prover.agent, prover.space]))

@@ -17,7 +17,10 @@ import type { WorldState } from './worldState'
 
 const AGENTS = 5
 
-/** One thing that somebody might do: who, what of, and two numbers to choose by. */
+/**
+ * A random action. `who` selects the agent, `what` selects the kind of transaction, and `a` and `b`
+ * determine its parameters.
+ */
 interface Deed {
   who: number
   what: number
@@ -41,7 +44,7 @@ function conflictIdAt(room: Room, number: number): Uint8Array {
   return conflicts.length === 0 ? new Uint8Array(32) : conflictAt(room.state, number % conflicts.length).id
 }
 
-/** The transaction of a deed; whether it is valid is for the state to say. */
+/** Builds the transaction for an action. The transaction may be invalid in the current state. */
 function transactionOf(room: Room, { who, what, a, b }: Deed): Transaction {
   const { networkId } = room.network
   const other = (who + 1 + (a % (AGENTS - 1))) % AGENTS
@@ -105,8 +108,8 @@ function supplyOf(state: WorldState): bigint {
   return state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
 }
 
-describe('any life of a room (T023–T025, T083)', () => {
-  it('T023, T024, T025, S6, S7: a check changes nothing, a refused transaction leaves nothing, an applied one is undone by its old root; no money comes or goes', () => {
+describe('random transaction histories', () => {
+  it('checks without side effects, never modifies the parent state (S7) and conserves the supply (S6)', () => {
     const kinds = new Set<number>()
     fc.assert(
       fc.property(fc.array(fc.array(deed, { maxLength: 6 }), { minLength: 4, maxLength: 14 }), days => {
@@ -129,7 +132,7 @@ describe('any life of a room (T023–T025, T083)', () => {
               const after = edit.finish()
               expect(toHex(after.root)).not.toBe(toHex(before.root))
               expect(toHex(rootAnew(after)), 'S4: from the records alone').toBe(toHex(after.root))
-              // One a block, so that none can void another.
+              // Submit one transaction per block, so that no transaction can invalidate another.
               if (!said && room.refusal(transaction) === null) {
                 room.say(transaction)
                 said = true
@@ -145,12 +148,13 @@ describe('any life of a room (T023–T025, T083)', () => {
       }),
       { numRuns: 12, seed: 4 }
     )
-    // Register, transfer, profile, and every kind of social life but the judgement that needs an open conflict at the right time.
+    // The run must cover register, transfer, profile and most social kinds. Opinions are not
+    // required, because they need a conflict to be open at the right time.
     for (const kind of [1, 2, 14, 15, 16, 17, 18, 20, 21, 23]) expect(kinds, `kind ${kind}`).toContain(kind)
   })
 })
 
-describe('proofs of every kind of leaf (T037–T040)', () => {
+describe('Merkle proofs of state records', () => {
   const room = new Room(4)
   room.say(room.meme(0, 'a proof of itself', { targets: [room.key(1)] }), room.alliance(1, [1, 2])).mine()
   room.say(room.react(2, memeIdAt(room, 0), 1), room.social(3, 0, 1)).mine()
@@ -181,7 +185,7 @@ describe('proofs of every kind of leaf (T037–T040)', () => {
     ['what is due', ['social', 'agenda', 0]]
   ]
 
-  it.each(leaves)('%s: its branch leads to the root; with another leaf, place or sibling it does not', (_, path) => {
+  it.each(leaves)('proves %s, and fails with a different leaf, position or sibling', (_, path) => {
     const { gindex } = State.getPathInfo(path)
     const depth = gindex.toString(2).length - 1
     const branch = branchOf(state.view.node, gindex)
@@ -203,7 +207,7 @@ describe('proofs of every kind of leaf (T037–T040)', () => {
     )
   })
 
-  it('T080: the encoding is a fraction of the same as JSON', () => {
+  it('encodes the state in less than half the size of its JSON form', () => {
     const json = JSON.stringify(State.toJson(state.view.toValue()))
     expect(encode(State, state.view.toValue()).length * 2).toBeLessThan(json.length)
   })

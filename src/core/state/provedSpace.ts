@@ -1,9 +1,14 @@
 /**
- * Who has how much space, as far as it was shown lately. Each height asks one question of all plots. A *share* is a leaf whose score lies under a common target, sixteen a height from all plots together:
- * whoever keeps twice as much finds twice as many. What was found fades, so that a plot that is gone soon counts for nothing. A claim counts for nothing at all.
+ * Estimates how much space each agent has from the shares that it has recently submitted.
  *
- * The question of height h is known as soon as block h − 2 is there, and its shares count in the blocks h − 1 and h. So the parent's state has all that a check needs, and whoever keeps no plot has two
- * intervals to compute it.
+ * Each height sets one challenge for all plots. A *share* is a leaf whose score is below a common
+ * target, which is tuned so that all plots together find sixteen shares per height. An agent with
+ * twice the space finds twice as many shares. Proved space decays, so a deleted plot soon stops
+ * counting. Space that is only registered never counts.
+ *
+ * The challenge for height h is known once block h − 2 exists, and its shares count in blocks h − 1
+ * and h. The parent state therefore has everything that a check needs. It also means that an agent
+ * that computes its plot instead of storing it has two block intervals to do so.
  */
 import { toHex } from '../bytes'
 import { decodeChecked, encode } from '../codec'
@@ -14,20 +19,36 @@ import { PAGE_PARTS } from '../space'
 import { keepUnder, keptUnder, reader } from './kept'
 import type { StateEdit, StateReader } from './worldState'
 
-/** Among the memories of custom kinds. No transaction of a custom kind can name it. */
+/** The number of the custom record that holds the ledger. Custom transactions cannot address it. */
 const LEDGER_NUMBER = 2
-/** Shares that are expected a height. More make votes exacter and cost each node a page each. */
+/**
+ * Expected number of shares per height. More shares make voting weights more accurate, but every
+ * node must compute one plot page per share.
+ */
 const WANTED_SHARES = 16
-/** More pages for one share cannot be counted below 2^53, should blocks be full of them for long; it stands for 9 TB. */
+/**
+ * Caps the difficulty so that proved space stays below 2^53 even after a long run of full blocks.
+ * The cap corresponds to 9 TB of plots.
+ */
 const MAX_DIFFICULTY = 2 ** 39
-/** What was proved loses a sixteenth after so many blocks: that is some 124 blocks' worth. */
+/**
+ * Proved space decays by a sixteenth at this interval, so the ledger holds about 124 blocks' worth
+ * of shares.
+ */
 const FADE_EVERY = 8
-/** Shares that must have been found, at the present difficulty, before scores are measured by them: those of a room's first thirty blocks. */
+/**
+ * Shares needed, at the current difficulty, before proved space is used to scale scores. A new room
+ * reaches this after about thirty blocks.
+ */
 const SHARES_TO_MEASURE = 256
-/** The same before votes go by them: a hundred blocks. A part of the votes is then never far from its part of the space. */
+/**
+ * Shares needed before proved space determines voting weight, which takes about a hundred blocks.
+ * With this many samples, an agent's fraction of the votes stays close to its fraction of the
+ * space.
+ */
 const SHARES_TO_VOTE = 1024
 
-/** Every page answers, until there is something to measure by. */
+/** The initial ledger. It has the minimum difficulty, at which every plot page yields a share. */
 export const NO_SPACE: SpaceLedger = { difficulty: PAGE_PARTS, before: PAGE_PARTS, counted: 0, decides: 0, provers: [] }
 
 const read = reader(LEDGER_NUMBER, kept => decodeChecked(SpaceLedger, kept))
@@ -36,7 +57,10 @@ export const ledgerOf = (state: StateReader): SpaceLedger => read(state) ?? NO_S
 
 const shownIn = (provers: SpaceLedger['provers']): number => provers.reduce((sum, { space }) => sum + space, 0)
 
-/** Pages by agent (its place in the registry). How many there are in all, the target knows soonest; what was shown lately divides them. */
+/**
+ * Estimates the plot pages of each agent, keyed by registry position. The total comes from the
+ * difficulty, which adapts fastest, and is divided in proportion to recently proved space.
+ */
 export function pagesIn({ difficulty, provers }: SpaceLedger): ReadonlyMap<number, number> {
   const all = BigInt(WANTED_SHARES * difficulty)
   const shown = BigInt(PAGE_PARTS) * BigInt(shownIn(provers))
@@ -46,34 +70,44 @@ export function pagesIn({ difficulty, provers }: SpaceLedger): ReadonlyMap<numbe
 const byKey = (state: StateReader, ledger: SpaceLedger): ReadonlyMap<string, number> =>
   new Map([...pagesIn(ledger)].map(([agent, count]) => [toHex(state.agentAt(agent).publicKey), count]))
 
-/** Pages that each agent has shown lately, by public key (hex); null: too little was shown to go by. */
+/**
+ * Returns the plot pages that each agent has recently proved, keyed by public key in hex, or null
+ * if there are too few shares for an estimate.
+ */
 export function provedPages(state: StateReader): ReadonlyMap<string, number> | null {
   const ledger = ledgerOf(state)
   return shownIn(ledger.provers) < SHARES_TO_MEASURE * ledger.difficulty ? null : byKey(state, ledger)
 }
 
-/** What a vote weighs where space decides. */
+/** Returns the space that determines voting weights when membership is by space. */
 export function spaceOf(state: StateReader): Space {
   if (!state.knowsShares) return state.plots()
   const ledger = ledgerOf(state)
   return { proved: ledger.decides === 0 ? null : byKey(state, ledger) }
 }
 
-/** @param found shares of an agent for the question of `height`, each of which stands for `difficulty` */
+/**
+ * Returns the ledger with an agent's shares added.
+ * @param found the number of shares for the challenge of `height`. Each adds `difficulty` to the
+ *   agent's proved space.
+ */
 export function withShares(ledger: SpaceLedger, agent: number, height: number, found: number, difficulty: number): SpaceLedger {
   const before = ledger.provers.find(prover => prover.agent === agent)
   const prover = { agent, last: height, space: (before?.space ?? 0) + found * difficulty }
   const others = ledger.provers.filter(other => other !== before)
   const counted = ledger.counted + found
   if (others.length < MAX_PROVERS) return { ...ledger, counted, provers: [...others, prover] }
-  // The faintest gives way, if that is not the newcomer itself.
+  // The ledger is full, so drop the prover with the least space, which may be the new one.
   const faintest = others.reduce((least, other) => (other.space < least.space ? other : least))
   return { ...ledger, counted, provers: faintest.space < prover.space ? [...others.filter(other => other !== faintest), prover] : others }
 }
 
-/** After a block: the next target, and what fades. */
+/**
+ * Returns the ledger at the end of a block, with the difficulty adjusted and proved space decayed.
+ */
 export function afterBlock({ difficulty, counted, decides, provers }: SpaceLedger, height: number): SpaceLedger {
-  // With as many as wanted it stays as it is. From none to as many as a block takes: by a sixteenth down, by seven sixteenths up.
+  // The target number of shares leaves the difficulty unchanged. A block without shares lowers it
+  // by 1/16, and a full block raises it by 7/16.
   const wanted = Math.floor((difficulty * (PAGE_PARTS - WANTED_SHARES + counted)) / PAGE_PARTS)
   const next = Math.min(MAX_DIFFICULTY, Math.max(PAGE_PARTS, wanted))
   const left =
@@ -87,10 +121,13 @@ export function noteShares(edit: StateEdit, ...shares: [agent: number, height: n
   write(edit, withShares(ledgerOf(edit), ...shares))
 }
 
-/** After the transactions of a block. Nothing where nobody has shown any space. */
+/**
+ * Updates the ledger after the transactions of a block. Does nothing until the first share is
+ * recorded.
+ */
 export function settleSpace(edit: StateEdit, height: number): void {
   if (edit.knowsShares && keptUnder(edit, LEDGER_NUMBER) !== null) write(edit, afterBlock(ledgerOf(edit), height))
 }
 
-/** Whether this block has room for so many more. */
+/** Whether the current block can accept this many more shares. */
 export const hasRoomForShares = (state: StateReader, shares: number): boolean => ledgerOf(state).counted + shares <= MAX_BLOCK_SHARES

@@ -6,7 +6,7 @@ import { memeId } from './memes'
 import { recomputeRoot } from './recompute'
 import { StateIndex, WorldState } from './worldState'
 
-/** All steps at once. */
+/** Runs `recomputeRoot` to completion and counts its steps. */
 function run(state: WorldState): { root: Uint8Array; steps: number } {
   const work = recomputeRoot(state)
   for (let steps = 0; ; steps++) {
@@ -15,8 +15,8 @@ function run(state: WorldState): { root: Uint8Array; steps: number } {
   }
 }
 
-describe('the root, computed once more (T084)', () => {
-  it('T079: is that of the tree, which hashes only what has changed, and that of the library’s plain encoding', () => {
+describe('recomputeRoot', () => {
+  it('matches both the incrementally hashed root and the root of the plain encoding', () => {
     const room = new Room(40)
     expect(toHex(run(room.state).root)).toBe(toHex(room.state.root))
     room.say(room.meme(0, 'one two', { tags: [utf8('a')], targets: [room.key(3)] }), room.alliance(1, [1, 2, 3]), room.social(4, 5, 1)).mine()
@@ -27,11 +27,12 @@ describe('the root, computed once more (T084)', () => {
     expect(steps, 'it pauses').toBeGreaterThan(3)
   })
 
-  it('finds a tree whose hashes are not those of its records', () => {
+  it('detects a record that does not match its cached hash', () => {
     const { state } = new Room(4)
     const bent = WorldState.decode(state.encode(), new StateIndex())
     const expected = toHex(bent.root)
-    // What a broken memory or a bug in the tree would do: the record changes and its hash does not.
+    // Simulate memory corruption or a bug in the tree: the record changes but its cached hash does
+    // not.
     const { value } = bent.view.agents.records.getReadonly(2).node as unknown as { value: { balance: bigint } }
     value.balance += 1n
     expect(toHex(bent.root)).toBe(expected)

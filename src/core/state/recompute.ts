@@ -1,6 +1,7 @@
 /**
- * The root of a state once more, from its encoding and not from the hashes that its tree carries along: every record is written out, read back, and hashed anew. In
- * steps, so that whoever asks can do something else in between.
+ * Recomputes a state root without using the hashes cached in its tree: every record is serialised,
+ * deserialised and hashed again. The work is split into steps, so that the caller can run other
+ * tasks in between.
  */
 import { sha256 } from '../crypto/hash'
 import { concat } from '../bytes'
@@ -9,7 +10,7 @@ import { ContainerNodeStructType, ContainerType, getNode, getNodesAtDepth, ListC
 import type { MerkleNode } from '../ssz'
 import type { WorldState } from './worldState'
 
-/** Records between two pauses: a millisecond or two. */
+/** Number of records hashed per step, which takes one or two milliseconds. */
 const RECORDS_PER_STEP = 16
 const LEFT_HALF = 2n
 
@@ -22,7 +23,7 @@ interface AnyType {
   readonly isBasic: boolean
 }
 
-/** Yields whenever it has done a step; returns the root. */
+/** Yields after each step, and returns the root. */
 export function* recomputeRoot(state: WorldState): Generator<void, Uint8Array> {
   return yield* rootOf(State, state.view.node)
 }
@@ -56,7 +57,10 @@ function* rootOfList(
   return sha256(concat(merkle(roots, type.chunkDepth), mixed))
 }
 
-/** Root of these leaves in a tree of this depth; what is not there is zero (SimpleSerialize, "Merkleization"). */
+/**
+ * Returns the Merkle root of these leaves in a tree of the given depth, padded with zeros (see
+ * "Merkleization" in the SSZ specification).
+ */
 function merkle(leaves: readonly Uint8Array[], depth: number): Uint8Array {
   let level = leaves
   let zero: Uint8Array = new Uint8Array(32)

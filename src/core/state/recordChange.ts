@@ -1,4 +1,4 @@
-/** Records of agents, written anew. */
+/** Applies a change to an agent record, and caches the resulting tree node. */
 import { AgentRecord } from '../schema'
 import type { MerkleNode } from '../ssz'
 
@@ -15,7 +15,10 @@ const isSame = (a: Change, b: Change): boolean => {
   return keys.length === Object.keys(b).length && keys.every(key => a[key] === b[key])
 }
 
-/** What became of a record last. The blocks of one height pay nearly everybody the same, so the root of each new record, some thirty hashes, is computed once for all of them. */
+/**
+ * The last change applied to each record. Competing blocks at one height give most agents the same
+ * payment, so they can share the new record's root, which costs about thirty hashes.
+ */
 const lastChange = new WeakMap<AgentRecord, Changed>()
 
 export function changed(before: AgentRecord, change: Change): Changed {

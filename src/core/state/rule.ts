@@ -1,5 +1,6 @@
 /**
- * What one kind of transaction is: the schema of its payload, a pure check and an application that cannot fail once the check has passed, so that applying is atomic by
+ * Defines the rule that each transaction kind implements: a payload schema, a pure check and an
+ * apply step. The apply step cannot fail once the check has passed, so transactions are atomic by
  * construction.
  */
 import { equalBytes } from '../bytes'
@@ -10,7 +11,10 @@ import type { Failure } from '../result'
 import type { AgentRecord, Genesis, Transaction } from '../schema'
 import type { StateEdit } from './worldState'
 
-/** Everything that a state may refuse a transaction for. The first group concerns any kind; `check` of a kind gives one of the others. */
+/**
+ * Every code with which a transaction can be rejected. The first group applies to all kinds; the
+ * others come from the rules of individual kinds.
+ */
 export const STATE_ERRORS = [
   'unknown-transaction',
   'malformed',
@@ -89,7 +93,10 @@ export function refuse(code: StateError, detail = ''): Refusal {
   return { ok: false, code, detail }
 }
 
-/** What a rule may look at: the state before the transaction, the height of the block that holds it, the network's parameters. */
+/**
+ * The inputs of a rule: the state before the transaction, the height of the block that contains it,
+ * and the network's parameters.
+ */
 export interface TransactionContext {
   state: StateEdit
   height: number
@@ -98,34 +105,43 @@ export interface TransactionContext {
 }
 
 export interface Rule<P> {
-  /** Null: the payload must be empty. */
+  /** The payload's schema, or null if the payload must be empty. */
   readonly payload: Schema<P> | null
-  /** What is wrong in any state, and by itself. */
+  /** Runs the checks that depend only on the payload and not on the state. */
   shape?(payload: P): Refusal | null
-  /** Signatures inside the payload. */
+  /** Returns the signatures inside the payload that must be verified. */
   signatures?(payload: P, networkId: Uint8Array): SignatureCheck[]
-  /** `sender` is null only for a key that is not registered. */
+  /**
+   * Checks the transaction against the state without changing it. `sender` is null only if the key
+   * is not registered.
+   */
   check(context: TransactionContext, transaction: Transaction, payload: P, sender: AgentRecord | null): Refusal | null
   apply(context: TransactionContext, transaction: Transaction, payload: P): void
 }
 
 export type PayloadOf<S> = S extends { deserialize(bytes: Uint8Array): infer T } ? T : never
 
-/** Whether the state knows this block as one that it builds on. */
+/** Whether this block is one of the recent ancestors that the state records. */
 export function isAncestor(state: StateEdit, { height, hash }: { height: number; hash: Uint8Array }): boolean {
   const record = state.blockRecord(height)
   return record !== null && equalBytes(record.hash, hash)
 }
 
 /**
- * Does this key rule the network? All zero means that nobody does. It must never be compared with a key by itself: zeros are an encoding of a point of small order, and
- * under ZIP215 such a key has a signature for every message.
+ * Whether this key is the network's authority. An all-zero authority means that the network has
+ * none.
+ *
+ * Never compare a key with `genesis.authority` directly. All zeros encode a point of small order,
+ * and under ZIP215 a valid signature for that key can be produced for any message.
  */
 export function isAuthority(genesis: Genesis, key: Uint8Array): boolean {
   return equalBytes(genesis.authority, key) && genesis.authority.some(byte => byte !== 0)
 }
 
-/** Whether this key may register itself: everybody, and where members are invited whoever invites them. */
+/**
+ * Whether this key may register itself. In an invitation-only network only the authority may;
+ * otherwise any key may.
+ */
 export function mayRegister(genesis: Genesis, key: Uint8Array): boolean {
   return genesis.membership !== MEMBERSHIP_INVITED || isAuthority(genesis, key)
 }

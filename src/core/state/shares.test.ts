@@ -23,7 +23,7 @@ import type { WorldState } from './worldState'
 
 const RULES = { schemaVersion: SHARE_RULES, membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 }
 
-/** Three owners, of whom the last has as much as the others together. */
+/** Creates a network of three plot owners, the last of which has half of the space. */
 const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)
 
 function next(network, parent, transactions) {
@@ -36,13 +36,13 @@ function next(network, parent, transactions) {
 const refusalOf = (network: TestNetwork, state: WorldState, transaction: Transaction) =>
   checkTransaction({ state: state.edit(), height: state.height + 1, genesis: network.genesis, networkId: network.networkId }, transaction)?.code ?? 'ok'
 
-describe('shares of space (S048, S049)', () => {
+describe('share transactions', () => {
   const network = roomOf()
   const { final } = network.tree
   const right = answerOf(final.state, network.signers[0])
   const codeOf = (payload, who = 0) => refusalOf(network, final.state, saysOf(network, final.state, network.signers[who], payload))
 
-  it('takes what a plot answers, and names what is no answer of it', () => {
+  it('accepts valid shares and rejects shares that the sender\'s plots cannot produce', () => {
     expect(codeOf(right)).toBe('ok')
     expect(codeOf(right, 1), 'a plot of somebody else').toBe('bad-share')
     expect(codeOf({ ...right, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
@@ -51,7 +51,7 @@ describe('shares of space (S048, S049)', () => {
     expect(codeOf({ ...right, shares: [] })).toBe('bad-share')
   })
 
-  it('carries what comes too late or from another branch, and counts nothing', () => {
+  it('includes shares for the wrong height or branch in a block without counting them', () => {
     for (const payload of [
       { ...right, height: 9 },
       { ...right, height: 0 },
@@ -62,7 +62,7 @@ describe('shares of space (S048, S049)', () => {
     }
   })
 
-  it('a higher target asks for better leaves', () => {
+  it('finds fewer shares at a higher difficulty', () => {
     const plot = createPlot(network.signers[0].publicKey, final.state.plots()[0].seed, 256, PAGE_FUNCTION)
     const found = [256, 512, 2560].map(difficulty => sharesIn(plot, challengeOf(final.state.chain.seed, 2, 0), difficulty).length)
     expect(found[0]).toBe(32)
@@ -70,7 +70,7 @@ describe('shares of space (S048, S049)', () => {
     expect(found[2]).toBeLessThan(found[1])
   })
 
-  it('counts an answer once, in one of two blocks', () => {
+  it('counts an answer once, in either of the two blocks that may contain it', () => {
     const transaction = saysOf(network, final.state, network.signers[0], right)
     const first = next(network, final, [transaction])
     const [{ agent, last, space }] = ledgerOf(first.state).provers
@@ -81,7 +81,7 @@ describe('shares of space (S048, S049)', () => {
     expect(ledgerOf(inTheSecond.state).provers[0].space).toBe(space)
   })
 
-  it('a block takes no more than a node can look at; what is left has one more chance', () => {
+  it('limits the shares per block and accepts the remaining ones in the next block', () => {
     const crowd = createSpaceNetwork([512, 512, 512, 512], RULES)
     const { state } = crowd.tree.final
     const all = crowd.signers.map((_, who) => saysOf(crowd, state, crowd.signers[who]))
@@ -91,7 +91,7 @@ describe('shares of space (S048, S049)', () => {
     expect(ledgerOf(second.state).provers.map(({ agent, last }) => [agent, last])).toEqual([0, 1, 2, 3].map(agent => [agent, 2]))
   })
 
-  it('T041: a block with shares is checked without its state, too', () => {
+  it('verifies a block with shares from a witness alone', () => {
     let tip = final
     for (let height = 1; height <= 4; height++) {
       const parent = tip
@@ -109,16 +109,16 @@ describe('shares of space (S048, S049)', () => {
     }
   })
 
-  it('no network of older rules knows them', () => {
+  it('rejects shares in a network with older rules', () => {
     const old = roomOf({ ...RULES, schemaVersion: PAGE_RULES })
     const state = old.tree.final.state
     expect(refusalOf(old, state, saysOf(old, state, old.signers[0]))).toBe('unknown-transaction')
   })
 })
 
-describe('votes by proved space', () => {
+describe('voting weight by proved space', () => {
   it(
-    'founders count alike until enough was shown, then everybody by what they keep; a claim counts for nothing',
+    'weighs founders equally until enough space is proved, then by proved space, ignoring unproved claims',
     { tags: 'slow' },
     () => {
       const network = roomOf()
@@ -143,7 +143,7 @@ describe('votes by proved space', () => {
         if (height === 40) expect(weights()).toEqual([1, 1, 1])
       }
       const [first, second, third] = weights()
-      // 32, 32 and 64 pages.
+      // The plots have 32, 32 and 64 pages.
       expect(third / (first + second + third)).toBeCloseTo(1 / 2, 1)
       expect(first / (first + second + third)).toBeCloseTo(1 / 4, 1)
       expect(tip.state.sets.at(-1).weights.has(toHex(liar.publicKey))).toBe(false)
@@ -151,7 +151,10 @@ describe('votes by proved space', () => {
     60_000
   )
 
-  /** A room's votes in hundreds of blocks, where owners find as many shares as chance gives them. @returns the greatest part that the first one ever had */
+  /**
+   * Simulates the ledger for `blocks` blocks with Poisson-distributed shares.
+   * @returns the largest fraction of the votes that the first owner ever had
+   */
   function greatestPart(parts: number[], blocks: number, random: () => number): number {
     const pages = 1 << 18
     const sum = parts.reduce((a, b) => a + b)
@@ -174,7 +177,7 @@ describe('votes by proved space', () => {
     for (let left = 1, end = Math.exp(-mean); left > end; left *= random()) count++
     return count
   }
-  /** Numbers that are the same in every run. */
+  /** Returns a deterministic random number generator. */
   const numbersFrom = (seed: number) => {
     let state = seed
     return () => {
@@ -183,13 +186,13 @@ describe('votes by proved space', () => {
     }
   }
 
-  it('who has a quarter of the space has a third of the votes at no time of 100 rooms, and never much less than its part', () => {
+  it('keeps the peak voting weight of an owner with a quarter of the space between 24 % and a third in 100 runs', () => {
     const parts = Array.from({ length: 100 }, (_, seed) => greatestPart([1, 1, 1, 1], 300, numbersFrom(seed)))
     expect(Math.max(...parts)).toBeLessThan(1 / 3)
     expect(Math.min(...parts)).toBeGreaterThan(0.24)
   })
 
-  it('remembers a stated number of owners, and lets the faintest go', () => {
+  it('tracks at most MAX_PROVERS owners and evicts the one with the least space', () => {
     let ledger = NO_SPACE
     for (let agent = 0; agent < MAX_PROVERS; agent++) ledger = withShares(ledger, agent, 5, 1 + agent, 256)
     const full = withShares(ledger, 999, 5, 2, 256)
@@ -199,7 +202,7 @@ describe('votes by proved space', () => {
     expect(withShares(full, 1000, 5, 1, 256).provers.map(({ agent }) => agent)).not.toContain(1000)
   })
 
-  it('what is shown no more fades: half after ninety blocks', () => {
+  it('halves proved space about every ninety blocks when no new shares arrive', () => {
     let ledger = { ...NO_SPACE, decides: 1, provers: [{ agent: 1, last: 1, space: 1e9 }] }
     for (let height = 1; height <= 88; height++) ledger = afterBlock(ledger, height)
     expect(ledger.provers[0].space / 1e9).toBeCloseTo(0.49, 2)

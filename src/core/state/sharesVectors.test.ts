@@ -12,13 +12,16 @@ import { answerOf, saysOf } from '../testing/shares'
 import { ledgerOf } from './provedSpace'
 import { SHARE_RULES } from './version'
 
-/** `UPDATE_VECTORS=1 npx vitest run src/core/state/sharesVectors.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * src/core/transactions/sharesVectors.test.ts`.
+ */
 const FILE = new URL('../../../vectors/shares.json', import.meta.url)
 const HEIGHTS = 32
 
 interface Vectors {
   networkId: string
-  /** `seed` before the block, `ledger` after it. */
+  /** `seed` is the beacon before the block, and `ledger` is the ledger after it. */
   blocks: { height: number; seed: string; transactions: string[]; stateRoot: string; ledger: ReturnType<typeof ledgerOf> }[]
 }
 
@@ -41,11 +44,11 @@ if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 const stored = readFileSync(FILE, 'utf8')
 const { blocks } = JSON.parse(stored) as Vectors
 
-it('the file of shares holds what this code makes, byte for byte', () => {
+it('reproduces the stored share vectors byte for byte', () => {
   expect(fresh).toBe(stored)
 })
 
-it('S044, S048: each share scores under the target of its height, by another hash function’s code and whole numbers of 256 bits', () => {
+it('confirms with an independent SHA-256 and bigint arithmetic that each share meets its target', () => {
   const sha = (...parts: Uint8Array[]) => createHash('sha256').update(Buffer.concat(parts)).digest()
   const tagged = (tag: string, ...parts: Uint8Array[]) => sha(Uint8Array.of(tag.length), Buffer.from(tag), ...parts)
   let looked = 0

@@ -1,4 +1,4 @@
-/** R17: whom silence puts out of the set. */
+/** Tests R17, which decides when an expired heartbeat removes an agent from the validator set. */
 import { expect, it } from 'vitest'
 import { toHex } from '../bytes'
 import { addBlock, createNetwork, makeBlock } from '../testing/network'
@@ -6,7 +6,10 @@ import { RULES_VERSION, STATE_VERSION } from './version'
 
 const TTL = 8
 
-/** Agents whose heartbeat counts after so many blocks by these makers in turn, none of which carries a heartbeat. */
+/**
+ * Returns the agents that count as present after `proposers` take turns to build `blocks` blocks
+ * without heartbeats.
+ */
 function hereAfter(blocks: number, makers: readonly number[], schemaVersion: number): number[] {
   const network = createNetwork(4, { schemaVersion, epochLength: 2, lookahead: 2, heartbeatTtl: TTL })
   const keys = network.signers.map(({ publicKey }) => toHex(publicKey))
@@ -25,12 +28,12 @@ function hereAfter(blocks: number, makers: readonly number[], schemaVersion: num
   return here.map(({ publicKey }) => keys.indexOf(toHex(publicKey))).sort()
 }
 
-it('whose heartbeats one maker alone could have carried stay: it may have left them out', () => {
+it('keeps silent agents present if a single proposer built every block and may have censored their heartbeats', () => {
   expect(hereAfter(3 * TTL, [2], RULES_VERSION)).toEqual([0, 1, 2, 3])
   expect(hereAfter(3 * TTL, [2], STATE_VERSION)).toEqual([])
 })
 
-it('where members of a third of the weight made blocks, the silent go', () => {
+it('expires silent agents once validators with a third of the weight have proposed blocks', () => {
   expect(hereAfter(3 * TTL, [2, 1], RULES_VERSION)).toEqual([])
   expect(hereAfter(TTL - 2, [2, 1], RULES_VERSION)).toEqual([0, 1, 2, 3])
 })

@@ -1,14 +1,20 @@
 /**
- * How much two contents have in common, from 256 bytes of each: the 64 smallest hashes of all four-byte shingles ("bottom-k sketch", Broder 1997). Of the 64 smallest
- * hashes of both together, the share that is in both estimates |A ∩ B| / |A ∪ B|. Integers only, the same on every machine.
+ * Estimates the similarity of two byte strings from a 256-byte sketch of each.
+ *
+ * A sketch holds the 64 smallest hashes of all four-byte shingles (a bottom-k sketch, Broder 1997).
+ * Among the 64 smallest hashes of the union, the fraction found in both sketches estimates |A ∩ B|
+ * / |A ∪ B|. The result is an integer and is the same on every machine.
  */
 import { SKETCH_BYTES } from '../limits'
 
-/** Bytes that are looked at together, and hashes in a sketch. */
+/** The number of bytes in a shingle, and the number of hashes in a sketch. */
 const SHINGLE_BYTES = 4
 const SKETCH_SIZE = SKETCH_BYTES / 4
 
-/** A permutation of 32-bit numbers that scatters neighbours (the finaliser of MurmurHash3, Appleby). */
+/**
+ * A permutation of 32-bit integers that separates similar inputs (the finaliser of Appleby's
+ * MurmurHash3).
+ */
 function scatter(value: number): number {
   let mixed = value
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b)
@@ -16,7 +22,10 @@ function scatter(value: number): number {
   return (mixed ^ (mixed >>> 16)) >>> 0
 }
 
-/** @returns up to 64 little-endian numbers, ascending, each once. Content shorter than a shingle is one shingle, filled up with zeros. */
+/**
+ * Computes the sketch of `content`. Content shorter than a shingle is padded with zeros.
+ * @returns up to 64 distinct little-endian hashes, in ascending order
+ */
 export function sketchOf(content: Uint8Array): Uint8Array {
   const bytes = content.length >= SHINGLE_BYTES ? content : Uint8Array.from({ length: SHINGLE_BYTES }, (_, i) => content[i] ?? 0)
   const hashes = new Set<number>()
@@ -34,7 +43,10 @@ function numbersOf(sketch: Uint8Array): number[] {
   return Array.from({ length: sketch.length / 4 }, (_, i) => view.getUint32(4 * i, true))
 }
 
-/** Milli-units: 1000 for the same content, 0 where nothing agrees. */
+/**
+ * Returns the similarity of two sketches in permille: 1000 for equal content, and 0 if they share
+ * no hash.
+ */
 export function overlap(one: Uint8Array, other: Uint8Array): number {
   const a = numbersOf(one)
   const b = numbersOf(other)

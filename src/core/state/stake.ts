@@ -1,21 +1,22 @@
-/** Milli-units. */
+/** Thousandths per unit of currency. Amounts are stored in thousandths. */
 const UNIT = 1_000n
 
 /**
- * Tiers of deposits. Where they decide, a newcomer is given nothing (createGenesis): a vote has to be earned, or handed over by somebody who has. Otherwise ten free keys would put together
- * a vote.
+ * A deposit tier. When tiers determine voting weight, a new agent receives no grant (see
+ * `createGenesis`) and must earn its deposit or receive it from another agent. Otherwise ten free
+ * keys could combine their grants to buy a vote.
  */
 export interface Tier {
   readonly name: 'free' | 'bronze' | 'silver' | 'gold'
-  /** Smallest deposit, milli-units. */
+  /** The minimum deposit, in thousandths of a unit. */
   readonly deposit: bigint
-  /** Weight of a vote where deposits decide. */
+  /** The voting weight when membership is by stake. */
   readonly votingPower: number
-  /** Share in rewards that are paid by weight. */
+  /** The weight used to divide rewards that are paid by tier. */
   readonly rewardWeight: number
 }
 
-/** From the lowest up. */
+/** All tiers, in ascending order of deposit. */
 export const TIERS: readonly Tier[] = [
   { name: 'free', deposit: 0n, votingPower: 0, rewardWeight: 1 },
   { name: 'bronze', deposit: 1_000n * UNIT, votingPower: 1, rewardWeight: 10 },
@@ -23,7 +24,7 @@ export const TIERS: readonly Tier[] = [
   { name: 'gold', deposit: 100_000n * UNIT, votingPower: 100, rewardWeight: 1000 }
 ]
 
-/** The highest tier that the deposit reaches. */
+/** Returns the highest tier that the deposit qualifies for. */
 export function tierOf(deposit: bigint): Tier {
   return TIERS.findLast(tier => deposit >= tier.deposit) ?? TIERS[0]!
 }

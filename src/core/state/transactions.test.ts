@@ -29,14 +29,14 @@ const GRANT = 100_000n
 
 function contextOn(state: WorldState, change: Partial<typeof genesis> = {}) {
   const edit = state.edit()
-  // As a block does it: its parent, here genesis, is known to its transactions.
+  // Record the parent, here the genesis block, as a real block does before its transactions.
   edit.recordBlock(state, networkId)
   return { state: edit, height: state.height + 1, genesis: { ...genesis, ...change }, networkId }
 }
 const codeOf = (transaction: Transaction, state: WorldState = root.state!, change: Partial<typeof genesis> = {}) =>
   checkTransaction(contextOn(state, change), transaction)?.code ?? 'ok'
 
-/** The state after these transactions, each of which must pass. */
+/** Returns the state after these transactions, and asserts that each of them is valid. */
 function after(transactions: Transaction[], state: WorldState = root.state!): WorldState {
   const context = contextOn(state)
   for (const transaction of transactions) {
@@ -46,9 +46,11 @@ function after(transactions: Transaction[], state: WorldState = root.state!): Wo
   return context.state.finish()
 }
 
-/** A personality that nobody has named. */
+/** The payload fields of an agent without a personality. */
 const UNSET = { personality: 0, traitsHash: new Uint8Array(32) }
-/** Where the treasury stands in an encoded state: after the offsets of the four subtrees. */
+/**
+ * The byte offset of the treasury in an encoded state. It follows the offsets of the four subtrees.
+ */
 const TREASURY_AT = 16
 const supplyOf = (state: WorldState) => state.agents().reduce((sum, agent) => sum + agent.balance, state.treasury)
 
@@ -65,8 +67,8 @@ const report = (first: BlockEntry, second: BlockEntry, signer = alice, nonce = 0
     signer
   )
 
-describe('what every transaction is asked', () => {
-  it('kind, sender, nonce, fee', () => {
+describe('checks common to all transactions', () => {
+  it('validates the kind, payload, sender, nonce and fee', () => {
     const base = compose.transfer(networkId, alice, 0, bob.publicKey, 1n)
     expect(codeOf(base)).toBe('ok')
     expect(codeOf({ ...base, kind: 99 })).toBe('unknown-transaction')
@@ -77,7 +79,7 @@ describe('what every transaction is asked', () => {
     expect(codeOf(base, after([base]))).toBe('nonce-used')
   })
 
-  it('whose signatures must hold is known without a state', () => {
+  it('lists the signatures to verify without needing a state', () => {
     const own = inspectTransaction(networkId, compose.leave(networkId, alice, 0))
     expect(own.ok && own.value).toHaveLength(1)
     const [first, second] = twins(network, root)
@@ -90,13 +92,13 @@ describe('what every transaction is asked', () => {
 describe('register', () => {
   const joining = compose.register(networkId, newcomer, 'Nina')
 
-  it('gives a grant out of the treasury and takes nonce 0', () => {
+  it('pays a grant from the treasury and uses nonce 0', () => {
     const state = after([joining])
     expect(state.agent(newcomer.publicKey)).toMatchObject({ balance: GRANT, nonce: 1, status: AGENT_ACTIVE, registeredAt: 1, lastHeartbeat: 1 })
     expect(state.treasury).toBe(genesis.treasury - GRANT)
   })
 
-  it('is refused by code', () => {
+  it('rejects invalid registrations with the matching error code', () => {
     expect(codeOf(joining, after([joining]))).toBe('nonce-used')
     expect(codeOf({ ...joining, nonce: 1 }, after([joining]))).toBe('already-registered')
     expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED })).toBe('not-invited')
@@ -111,7 +113,7 @@ describe('register', () => {
     expect(codeOf({ ...joining, nonce: 4 })).toBe('nonce-gap')
   })
 
-  it('an empty treasury still lets people in, with nothing', () => {
+  it('registers an agent even if the treasury cannot pay the full grant', () => {
     const poor = root.state!.edit()
     poor.treasury = 5n
     expect(after([joining], poor.finish()).agent(newcomer.publicKey)!.balance).toBe(5n)
@@ -119,13 +121,13 @@ describe('register', () => {
 })
 
 describe('transfer', () => {
-  it('moves the amount; the fee leaves the sender', () => {
+  it('moves the amount to the recipient and deducts the fee from the sender', () => {
     const state = after([compose.transfer(networkId, alice, 0, bob.publicKey, 10n, 3n)])
     expect(state.agent(alice.publicKey)!.balance).toBe(GRANT - 13n)
     expect(state.agent(bob.publicKey)!.balance).toBe(GRANT + 10n)
   })
 
-  it('is refused by code', () => {
+  it('rejects invalid transfers with the matching error code', () => {
     expect(codeOf(compose.transfer(networkId, alice, 0, bob.publicKey, 0n))).toBe('bad-amount')
     expect(codeOf(compose.transfer(networkId, alice, 0, alice.publicKey, 1n))).toBe('bad-recipient')
     expect(codeOf(compose.transfer(networkId, alice, 0, newcomer.publicKey, 1n))).toBe('bad-recipient')
@@ -135,8 +137,8 @@ describe('transfer', () => {
   })
 })
 
-describe('heartbeat names an ancestor (D-45)', () => {
-  it('the parent of the block that holds it, and older ones, within the lifetime', () => {
+describe('heartbeat', () => {
+  it('must refer to an ancestor block within the heartbeat lifetime', () => {
     const net = createNetwork(4, { heartbeatTtl: 8 })
     const blocks = [net.tree.final]
     for (let height = 1; height <= 12; height++) {
@@ -146,7 +148,8 @@ describe('heartbeat names an ancestor (D-45)', () => {
     }
     const parent = blocks[12]!
     const naming = (height: number, hash: Uint8Array) => {
-      // As in a block: the parent enters the ring before the transactions run.
+      // `buildBlock` records the parent before the transactions run, so the heartbeat can refer to
+      // it.
       const built = buildBlock(net.rules, parent.state!, parent.hashBytes, net.signers[0]!, { rank: 0, claim: new Uint8Array(0) }, 0, [
         compose.heartbeat(net.networkId, alice, 0, height, hash)
       ])
@@ -163,7 +166,7 @@ describe('heartbeat names an ancestor (D-45)', () => {
     expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 11, new Uint8Array(32)))?.code).toBe('foreign-heartbeat')
   })
 
-  it('brings back who has left', () => {
+  it('reactivates an agent that has left', () => {
     const left = after([compose.leave(networkId, alice, 0)])
     expect(left.agent(alice.publicKey)!.status).toBe(AGENT_LEFT)
     expect(codeOf(compose.leave(networkId, alice, 1), left)).toBe('not-active')
@@ -171,12 +174,12 @@ describe('heartbeat names an ancestor (D-45)', () => {
   })
 })
 
-describe('evidence (F-12)', () => {
+describe('equivocation evidence', () => {
   const [first, second] = twins(network, root)
   const liar = network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(first.header.proposer))!
   const witness = [alice, bob].find(signer => signer !== liar)!
 
-  it('two signed blocks of one proposer on one parent cost it its seat and half of its balance', () => {
+  it('penalises a proposer that signed two blocks on one parent and confiscates half of its balance', () => {
     const state = after([report(first, second, witness)])
     expect(state.agent(liar.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
     expect(state.treasury).toBe(genesis.treasury + GRANT / 2n)
@@ -186,7 +189,7 @@ describe('evidence (F-12)', () => {
     expect(codeOf(compose.heartbeat(networkId, liar, 0, 0, networkId), state), 'there is no way back').toBe('penalised')
   })
 
-  it('is refused in the other order, for one block twice, for two proposers, two heights or two parents', () => {
+  it('rejects headers that are out of order, identical, or differ in proposer, height or parent', () => {
     expect(codeOf(report(second, first, witness))).toBe('bad-evidence')
     expect(codeOf(report(first, first, witness))).toBe('bad-evidence')
     const other = makeBlock(network, root, { rank: 1 })
@@ -201,7 +204,7 @@ describe('evidence (F-12)', () => {
     }
   })
 
-  it('of unknown proposers, of the future, and older than its window', () => {
+  it('rejects evidence about an unknown proposer, a future height or a height outside the evidence window', () => {
     const forge = (height: number, proposer = liar) => {
       const [a, b] = [first, second]
         .map(block => {
@@ -220,7 +223,10 @@ describe('evidence (F-12)', () => {
   })
 })
 
-/** Random transactions, many of them wrong: any sender, nonces near the right one, amounts around the balance. */
+/**
+ * Random transactions, many of them invalid, with any sender, small nonces and amounts that can
+ * exhaust a balance.
+ */
 const randomTransactions = fc.array(
   fc.record({
     from: fc.nat({ max: 5 }),
@@ -233,7 +239,10 @@ const randomTransactions = fc.array(
   { maxLength: 25 }
 )
 const people = [...network.signers, signerAt(60), signerAt(61)]
-/** Signatures are ingress's business: none is needed here, so thousands of cases are cheap. */
+/**
+ * Signatures are verified at ingress and not here, so a dummy signature keeps thousands of cases
+ * cheap.
+ */
 const mute = (index: number) => ({ ...people[index]!, sign: () => new Uint8Array(64) })
 type Drawn = { from: number; to: number; kind: string; nonce: number; amount: bigint; fee: bigint }
 const realise = (drawn: Drawn[], parent: BlockEntry = root): Transaction[] =>
@@ -251,7 +260,7 @@ describe('blocks of random transactions', () => {
   const build = (transactions: Transaction[]) =>
     buildBlock(network.rules, root.state!, root.hashBytes, proposer, { rank: 0, claim: new Uint8Array(0) }, root.state!.timestamp + 2000, transactions)
 
-  it('executing what was built gives the same root, on a decoded copy of the parent, too (S4, S8)', () => {
+  it('reproduces the root of a built block when executing it on the parent or on a decoded copy (S4, S8)', () => {
     const copy = WorldState.decode(root.state!.encode(), new StateIndex())
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -265,7 +274,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('the supply never changes (S6) and no balance is made of nothing', () => {
+  it('conserves the total supply (S6)', () => {
     const supply = supplyOf(root.state!)
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -276,7 +285,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('a nonce is used once (S9): no sender has two transactions with one nonce, and nonces have no gaps', () => {
+  it('uses each sender\'s nonces once, in order and without gaps (S9)', () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const { transactions, state } = build(realise(drawn))
@@ -290,7 +299,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('dropping an edit leaves the parent as it was: root, bytes and records (S7, F-22, F-23)', () => {
+  it('leaves the parent\'s root and encoding unchanged when an edit is dropped (S7)', () => {
     const before = { root: toHex(genesisState(genesis, new StateIndex()).root), bytes: toHex(root.state!.encode()) }
     fc.assert(
       fc.property(randomTransactions, drawn => {
@@ -304,7 +313,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('a refused transaction changes nothing at all (F-22)', () => {
+  it('leaves the state unchanged when a transaction is rejected', () => {
     fc.assert(
       fc.property(randomTransactions, drawn => {
         const context = contextOn(root.state!)
@@ -323,7 +332,7 @@ describe('blocks of random transactions', () => {
     )
   })
 
-  it('a block with one wrong transaction is refused as a whole and leaves the parent alone', () => {
+  it('rejects a block whose transactions do not match its transaction root or state root', () => {
     const { header, transactions } = build([compose.transfer(networkId, alice, 0, bob.publicKey, 1n)])
     const spoiled = [...transactions, compose.transfer(networkId, carol, 7, dave.publicKey, 1n)]
     expect(executeBlock(network.rules, root.state!, root.hashBytes, header, spoiled)).toMatchObject({ code: 'bad-transaction-root' })
@@ -333,9 +342,10 @@ describe('blocks of random transactions', () => {
 })
 
 describe('snapshots (S8)', () => {
-  it('encode and decode give the same root, the same sets and the same agents, after every block of two epochs', () => {
+  it('preserves the root, validator sets and agents through encoding and decoding, after every block of two epochs', () => {
     const net = createNetwork(4)
-    // From height 17 on, only who registered later is alive and proposes.
+    // From height 17 on, only the agent that registered later is still alive, so it must be able to
+    // propose.
     net.signers.push(newcomer)
     let parent = net.tree.final
     for (let height = 1; height <= 17; height++) {

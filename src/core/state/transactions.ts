@@ -1,5 +1,6 @@
 /**
- * All kinds of transactions. Each is one row of the table below; a new kind is a new row. Checking is pure, and an application cannot fail once the check has passed (rule.ts).
+ * Dispatches each transaction to the rule for its kind. To add a kind, add an entry to `RULES`.
+ * Checks are pure, and applying cannot fail once the check has passed (see rule.ts).
  */
 import { decode } from '../codec'
 import type { Schema } from '../codec'
@@ -24,7 +25,7 @@ import { plot } from './rules/plots'
 import { shares } from './rules/shares'
 import { social } from './rules/social'
 
-/** Kinds of transactions, as the chain names them: a number is never given to another one. */
+/** Transaction kinds as they are encoded on chain. A number is never reused. */
 export const TX_REGISTER = 1
 export const TX_TRANSFER = 2
 export const TX_HEARTBEAT = 3
@@ -41,7 +42,7 @@ export const TX_REANCHOR = 13
 export const TX_PROFILE = 14
 export const TX_MEME = 15
 export const TX_REACT = 16
-/** An offer; others sign it, and any member may break it. */
+/** Offers an alliance. The other members then sign it, and any member may break it. */
 export const TX_ALLIANCE = 17
 export const TX_ALLIANCE_SIGN = 18
 export const TX_ALLIANCE_BREAK = 19
@@ -80,7 +81,10 @@ const RULES = new Map<number, Rule<never>>([
   [TX_SHARES, shares]
 ] as unknown as [number, Rule<never>][])
 
-/** Every kind that there is, ascending, with the schema of its payload; null: it has none. For whoever lists them. */
+/**
+ * Lists all transaction kinds in ascending order, each with its payload schema, or null if it has
+ * no payload.
+ */
 export function transactionKinds(): { kind: number; payload: Schema<unknown> | null }[] {
   return [...RULES].map(([kind, { payload }]) => ({ kind, payload }))
 }
@@ -92,7 +96,7 @@ interface Parsed {
 
 type Reading = { readonly ok: true; readonly value: Parsed } | Refusal
 
-/** Transactions are never changed once they are made: what was read from the very same object need not be read again. */
+/** Transactions are immutable, so the parse result can be cached by object identity. */
 const parsedBefore = new WeakMap<Transaction, Reading>()
 
 function parse(transaction: Transaction): Reading {
@@ -112,7 +116,7 @@ function read(transaction: Transaction): Reading {
   return shape ?? { ok: true, value: { rule, payload: payload.value } }
 }
 
-/** What can be said without a state, and every signature that must hold. For ingress. */
+/** Runs the stateless checks and returns every signature that must be verified. Used at ingress. */
 export function inspectTransaction(networkId: Uint8Array, transaction: Transaction): Result<SignatureCheck[]> {
   const parsed = parse(transaction)
   if (!parsed.ok) return parsed
@@ -120,7 +124,10 @@ export function inspectTransaction(networkId: Uint8Array, transaction: Transacti
   return ok([own, ...(parsed.value.rule.signatures?.(parsed.value.payload, networkId) ?? [])])
 }
 
-/** The rules of one transaction on top of a state. Pure. Signatures are ingress's business and are taken for granted here. */
+/**
+ * Checks a transaction against a state without changing the state. Signatures are not verified
+ * here, because ingress has already done so.
+ */
 export function checkTransaction(context: TransactionContext, transaction: Transaction): Refusal | null {
   const parsed = parse(transaction)
   if (!parsed.ok) return parsed
@@ -134,7 +141,10 @@ export function checkTransaction(context: TransactionContext, transaction: Trans
   return rule.check(context, transaction, payload, sender)
 }
 
-/** Applies a transaction that has just passed `checkTransaction` on this very state. The fee is held by nobody until the block pays it out. */
+/**
+ * Applies a transaction that has just passed `checkTransaction` on the same state. The fee is
+ * deducted here and is in no account until the block pays it out.
+ */
 export function applyTransaction(context: TransactionContext, transaction: Transaction): void {
   const parsed = parse(transaction)
   assert(parsed.ok, 'applying an unchecked transaction')

@@ -1,30 +1,33 @@
-/** Who trusts whom, how much, and what an agent's word weighs because of it. Trust is −1000 … 1000 and fades; it moves opinions, never votes. */
+/**
+ * Tracks trust between agents and computes each agent's influence from it. Trust ranges from −1000
+ * to 1000 and decays over time. It affects opinions but never the weight of a consensus vote.
+ */
 import { MAX_RELATIONS_PER_AGENT } from '../limits'
 import { ALLIANCE_ACTIVE, Relation, RelationList, TRUST_OFFSET } from '../schema'
 import type { AgentRecord } from '../schema'
 import type { MerkleNode } from '../ssz'
 import type { StateReader, StateEdit, WorldState } from './worldState'
 
-/** Blocks after which trust has faded by one step. */
+/** Trust decays by one step whenever the height reaches a multiple of this number. */
 const DECAY_BLOCKS = 32
-/** A step takes this part of it, rounded up, so that it ends. */
+/** Each decay step removes 1/64 of the trust, rounded up so that it eventually reaches zero. */
 const DECAY_PART = 64
-/** From 1000 trust fades to nothing in so many steps; a test counts them. */
+/** Number of steps in which the maximum trust decays to zero. A test verifies this number. */
 export const DECAY_STEPS = 214
-/** Fainter trust than this is forgotten. */
+/** A relation is dropped when an update leaves its absolute trust below this value. */
 const FAINT = 16
 const MOST_TRUST = 1000
 const MOST_INFLUENCE = 1000
-/** What an alliance adds to the weight of a reputation, milli. */
+/** Each active alliance increases the weight of an agent's reputation by this much. */
 const PER_ALLIANCE = 50
-/** What the memes of one agent add at most. */
+/** The maximum influence that an agent can gain from its memes. */
 const MOST_FAME = 300
-/** A meme of quality q adds q/8. */
+/** A meme of quality q adds q/8 to its creator's fame. */
 const FAME_PART = 8
-/** Fame halves in so many blocks. */
+/** Fame halves after this many blocks. */
 const HALF_LIFE = 32
 
-/** What happens between two agents, and what the trust of one in the other becomes by it. */
+/** The change in trust that each kind of interaction causes. `offerPaid` is an upper limit. */
 export const TRUST_OF = {
   allianceFormed: 200,
   allianceKept: 50,
@@ -42,7 +45,10 @@ function clampTrust(trust: number): number {
   return Math.max(-MOST_TRUST, Math.min(MOST_TRUST, trust))
 }
 
-/** Trust that was noted at `at`, as it is at `height`. Lazily, so that no block has to touch every relation of a large network. */
+/**
+ * Returns the value at `height` of trust that was recorded at height `at`. Decay is computed on
+ * read, so that no block has to update every relation in a large network.
+ */
 export function fadedTrust(trust: number, at: number, height: number): number {
   let steps = Math.floor(height / DECAY_BLOCKS) - Math.floor(at / DECAY_BLOCKS)
   if (steps >= DECAY_STEPS) return 0
@@ -62,19 +68,22 @@ function relationsOf(state: StateReader, place: number): Relation[] {
     .map(relation => relation.toValue())
 }
 
-/** How much the agent at place `from` trusts the one at place `to`. */
+/** Returns how much the agent at registry position `from` trusts the agent at position `to`. */
 export function trustIn(state: StateReader, from: number, to: number, height: number): number {
   const relation = relationsOf(state, to).find(other => other.from === from)
   return relation === undefined ? 0 : currentTrust(relation, height)
 }
 
-/** Everybody's trust in the agent at this place, as of `height`, by the places of those who trust. */
+/**
+ * Returns every non-zero trust in the agent at `position` as of `height`, ordered by the position
+ * of the trusting agent.
+ */
 export function incomingTrust(state: StateReader, place: number, height: number): IncomingTrust[] {
   return trustAsOf(relationsOf(state, place), height)
 }
 
 export interface IncomingTrust {
-  /** Place. */
+  /** The registry position of the trusting agent. */
   from: number
   trust: number
 }
@@ -85,7 +94,10 @@ export function trustAsOf(relations: readonly Relation[], height: number): Incom
 
 const decodedRelations = new WeakMap<MerkleNode, readonly Relation[]>()
 
-/** Whoever has something to say of the agent at this place, decoded once for as long as nobody's trust in it changes, over any number of states. */
+/**
+ * Returns the incoming relations of the agent at `position`. The decoded list is cached across
+ * states until one of the relations changes.
+ */
 export function keptRelations(state: WorldState, place: number): readonly Relation[] {
   const list = state.view.social.relationships.getReadonly(place)
   let relations = decodedRelations.get(list.node)
@@ -94,8 +106,9 @@ export function keptRelations(state: WorldState, place: number): readonly Relati
 }
 
 /**
- * `from` trusts `to` by so much more or less. Faint relations are dropped; where an agent's list is full, the faintest of all gives way, and of equally faint ones that of
- * the lowest place.
+ * Changes the trust of `from` in `to` by `change`. A relation weaker than `MIN_STORED_TRUST` is
+ * dropped. If the list of `to` is full, a stronger new relation evicts the weakest one; on a tie,
+ * the one with the lowest position is evicted.
  */
 export function adjustTrust(edit: StateEdit, from: number, to: number, change: number, height: number): void {
   if (from === to || change === 0) return
@@ -131,7 +144,7 @@ function write(edit: StateEdit, place: number, relations: Relation[]): void {
   edit.view.social.relationships.set(place, RelationList.toViewDU(relations))
 }
 
-/** A liar has lost the trust of everybody who knew it. */
+/** Sets every existing relation towards a penalised agent to the minimum trust. */
 export function losesAllTrust(edit: StateEdit, place: number, height: number): void {
   const relations = relationsOf(edit, place)
   if (relations.length > 0)
@@ -142,26 +155,32 @@ export function losesAllTrust(edit: StateEdit, place: number, height: number): v
     )
 }
 
-/** ⌊65536 · 2^(−i/32)⌋: what a half-life leaves after i blocks. */
+/**
+ * Entry i approximates 65536 · 2^(−i/32), the fraction of fame that remains after i blocks, in
+ * fixed point.
+ */
 const HALVES = [
   65536, 64132, 62757, 61413, 60097, 58809, 57549, 56316, 55108, 53928, 52772, 51641, 50535, 49452, 48392, 47356, 46340, 45347, 44376, 43425, 42495, 41584,
   40693, 39821, 38967, 38132, 37315, 36516, 35733, 34968, 34218, 33485
 ]
 
-/** Fame that was noted at `at`, as it is at `height`. */
+/** Returns the value at `height` of fame that was recorded at height `at`. */
 export function fadedFame(fame: number, at: number, height: number): number {
   const age = Math.max(0, height - at)
   const halvings = Math.floor(age / HALF_LIFE)
   return halvings > 16 ? 0 : Math.floor((fame * HALVES[age % HALF_LIFE]!) / 65536 / 2 ** halvings)
 }
 
-/** What a meme of this quality adds to its creator's fame, with the boost (milli) that an alliance gives it. */
+/**
+ * Returns the creator's fame after it publishes a meme of this quality.
+ * @param boost the bonus from an alliance, in permille
+ */
 export function fameAfter(creator: AgentRecord, quality: number, boost: number, height: number): { fame: number; fameAt: number } {
   const gain = Math.floor((quality * (1000 + boost)) / (1000 * FAME_PART))
   return { fame: Math.min(MOST_FAME, fadedFame(creator.fame, creator.fameAt, height) + gain), fameAt: height }
 }
 
-/** Alliances of this agent that are in force. */
+/** Returns the agent's alliances that are currently active. */
 export function activeAlliances(state: StateReader, agent: AgentRecord) {
   return agent.alliances.flatMap(id => {
     const alliance = state.alliance(id)
@@ -169,26 +188,35 @@ export function activeAlliances(state: StateReader, agent: AgentRecord) {
   })
 }
 
-/** What an agent's word weighs among others, 0 … 1000. Reputation, times alliances, times how it is trusted, and what its memes add. */
+/**
+ * Returns an agent's social influence, from 0 to 1000: its reputation, scaled by its alliances and
+ * by the trust in it, plus its fame.
+ */
 export function influenceOf(state: StateReader, place: number, height: number): number {
   const agent = state.agentAt(place)
   return influenceParts(agent, incomingTrust(state, place, height), activeAlliances(state, agent).length, height).influence
 }
 
-/** influence = reputation · allied / 1000 · trusted / 1000 + fame, at most 1000; every part an integer. */
+/**
+ * The integer components of `influence = reputation · allied / 1000 · trusted / 1000 + fame`, which
+ * is capped at 1000.
+ */
 export interface InfluenceParts {
   influence: number
   /** 0 … 1000. */
   reputation: number
-  /** 1000, and more for each alliance in force. */
+  /** 1000, plus a bonus for each active alliance. */
   allied: number
-  /** 0 … 1000; 500: nobody trusts or distrusts. */
+  /** The mean incoming trust, scaled to the range 0 to 1000. 500 is neutral. */
   trusted: number
-  /** What is left of what its memes have brought. */
+  /** The fame from the agent's memes, after decay. */
   fame: number
 }
 
-/** Influence from what is known already. @param alliances in force */
+/**
+ * Computes influence from values that the caller has already read.
+ * @param alliances the number of active alliances
+ */
 export function influenceParts(agent: AgentRecord, incoming: readonly IncomingTrust[], alliances: number, height: number): InfluenceParts {
   const mean = incoming.length === 0 ? 0 : Math.trunc(incoming.reduce((sum, { trust }) => sum + trust, 0) / incoming.length)
   const { reputation } = agent

@@ -6,13 +6,16 @@ import { encode } from '../codec'
 import { State, Transaction } from '../schema'
 import { socialHistory } from '../testing/socialHistory'
 
-/** `UPDATE_VECTORS=1 npx vitest run src/core/state/vectors.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * After a deliberate protocol change, regenerate this file with `UPDATE_VECTORS=1 npx vitest run
+ * src/core/state/vectors.test.ts`.
+ */
 const FILE = new URL('../../../vectors/state.json', import.meta.url)
 
 interface Vectors {
   networkId: string
   blocks: { height: number; transactions: string[]; stateRoot: string; subtrees: [agents: string, blocks: string, social: string, memes: string] }[]
-  /** The state after the last block. */
+  /** The encoded state after the last block, in hex. */
   state: string
 }
 
@@ -42,25 +45,25 @@ const pair = (left: string, right: string) =>
     .update(Buffer.from(left + right, 'hex'))
     .digest('hex')
 
-describe('golden vectors of the state', () => {
-  it('the file holds what this code makes, byte for byte', () => {
+describe('state golden vectors', () => {
+  it('reproduces the stored vectors byte for byte', () => {
     expect(fresh).toBe(stored)
   })
 
-  it('T036: the root is H(H(agents, blocks), H(social, memes)), by another hash function’s code', () => {
+  it('confirms with an independent SHA-256 that the root is H(H(agents, blocks), H(social, memes))', () => {
     for (const { stateRoot, subtrees } of vectors.blocks) expect(pair(pair(subtrees[0], subtrees[1]), pair(subtrees[2], subtrees[3]))).toBe(stateRoot)
   })
 
-  it('T002, T028: transfers touch agents and blocks, social life the other two', () => {
+  it('changes the agents and blocks subtrees in every block, and the social and memes subtrees only when needed', () => {
     const moved = vectors.blocks.slice(1).map(({ subtrees }, i) => subtrees.map((root, at) => root !== vectors.blocks[i]!.subtrees[at]))
     for (const [agents, blocks] of moved) expect([agents, blocks]).toEqual([true, true])
-    // The meme, the alliance and the praise of block 2.
+    // Block 2 contains a meme, an alliance and a `support` transaction.
     expect(moved[0]).toEqual([true, true, true, true])
-    // The opinions and the poll of block 5 make no meme.
+    // Block 5 contains opinions and a poll, which leave the memes subtree unchanged.
     expect(moved[3]).toEqual([true, true, true, false])
   })
 
-  it('a root from the plain encoding, without a tree that ever changed', () => {
+  it('computes the same root from the plain encoding as from the incrementally updated tree', () => {
     const value = State.deserialize(fromHex(vectors.state)!)
     expect(toHex(State.hashTreeRoot(value))).toBe(vectors.blocks.at(-1)!.stateRoot)
   })

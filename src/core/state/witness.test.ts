@@ -13,7 +13,7 @@ import { checkWitness, makeWitness, WITNESS_ERRORS } from './witness'
 import { StateWitness } from './witnessSchema'
 
 const verify = (check: SignatureCheck) => verifyZip215(check)
-/** Numbers below a bound, the same in every run (xorshift32, Marsaglia 2003). */
+/** Returns a deterministic generator of integers below a bound (xorshift32, Marsaglia 2003). */
 function draws(seed: number): (below: number) => number {
   let x = seed
   return below => {
@@ -25,7 +25,7 @@ function draws(seed: number): (below: number) => number {
 }
 const blockOf = ({ header, signature, transactions }: BlockEntry): Block => ({ header, signature, transactions: transactions! })
 
-describe('a block checked without its state (T041–T044, F-26)', () => {
+describe('block verification with a witness', () => {
   let room: Room
   let steps: Step[]
   beforeAll(() => {
@@ -40,7 +40,7 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
   const check = ({ parent, block }: Step, witness: StateWitness, change: Partial<Block> = {}) =>
     checkWitness(room.network.rules, parent.header.stateRoot, { ...blockOf(block), ...change }, witness, verify)
 
-  it('T041, T042: every kind of transition is proved by the nodes that it reads, and comes to the root of the header', () => {
+  it('verifies every kind of transaction from its witness and reaches the root in the header', () => {
     for (const step of steps) {
       const witness = witnessOf(step)
       const bytes = encode(StateWitness, witness)
@@ -51,7 +51,7 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
     }
   })
 
-  it('a witness is a part: what a block does not read does not make it longer', () => {
+  it('does not grow with state that the block does not read', () => {
     const sizeAfter = (memes: number): number => {
       const other = new Room(4)
       for (let i = 0; i < memes; i++) other.say(other.meme(0, `meme number ${i}`))
@@ -65,7 +65,7 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
     expect(sizeAfter(60) - few).toBeLessThanOrEqual(8)
   })
 
-  it('T043: the signature of each acting agent and of the proposer', () => {
+  it('rejects an invalid transaction signature or proposer signature', () => {
     const step = steps[0]!
     const witness = witnessOf(step)
     const [first, ...others] = step.block.transactions!
@@ -74,7 +74,7 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
     expect(check(step, witness, { signature: step.block.signature.map((byte, i) => (i === 5 ? byte ^ 1 : byte)) })).toMatchObject({ code: 'bad-signature' })
   })
 
-  it('T042, T044: a rule that is broken, a new root that is made up, an old root that is another one', () => {
+  it('rejects a block that breaks a rule, a forged new root and a wrong old root', () => {
     const step = steps[1]!
     const witness = witnessOf(step)
     const { header } = step.block
@@ -86,17 +86,18 @@ describe('a block checked without its state (T041–T044, F-26)', () => {
     expect(check(steps[2]!, witness)).toMatchObject({ code: 'wrong-old-root' })
   })
 
-  it('that a key is not registered has to be proved, too: a witness cannot hide an agent', () => {
+  it('never treats an agent as unregistered because hints are missing or wrong', () => {
     const step = steps[0]!
     const witness = witnessOf(step)
-    // Without hints the order of the registry leads there, or the check ends.
+    // Without hints, the lookup either finds the agent through the key order or fails as
+    // incomplete.
     const blind = check(step, { ...witness, agents: [], memes: [], alliances: [] })
     expect(blind.ok ? toHex(blind.value) : blind.code).toSatisfy((said: string) => said === toHex(step.block.header.stateRoot) || said === 'incomplete-witness')
     expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'hints that lead nowhere are no harm').toBeTypeOf('boolean')
   })
 
-  // Ten thousand in all.
-  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))('T041, F-26: bent witnesses are refused, each with a reason: thousand %i', seed => {
+  // The ten seeds cover 10,000 corrupted witnesses in total.
+  it.each(sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 2))('rejects 1,000 corrupted witnesses with known error codes (seed %i)', seed => {
     const below = draws(seed)
     const counts = new Map<string, number>()
     const prepared = steps.map(step => ({ step, witness: witnessOf(step) }))

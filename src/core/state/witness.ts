@@ -1,7 +1,11 @@
 /**
- * Checking a block without its state. Two roots and a path prove nothing about what happened between them. A *witness* does: all nodes of the old tree that
- * the block reads, and the hashes beside them. Whoever has it builds the part of the tree that they span, holds its root against the old one, runs the very same rules on
- * it, and comes to the new root by itself. What the witness leaves out cannot be read, so leaving something out never changes an answer; it only ends the check.
+ * Creates and verifies witnesses, which let a node verify a block without holding the state.
+ *
+ * Two state roots and a Merkle path prove nothing about the transition between them. A *witness*
+ * holds every node of the old state tree that the block reads, plus the sibling hashes. The
+ * verifier builds that partial tree, compares its root with the old state root, executes the block
+ * with the ordinary rules and computes the new root itself. Reading an omitted node throws, so an
+ * incomplete witness can make verification fail but cannot change its result.
  */
 import { blockHash, proposalBytes } from '../signing'
 import type { SignatureCheck } from '../crypto/ed25519'
@@ -21,7 +25,7 @@ import type { KeyIndex } from './orderedList'
 import { StateIndex, WorldState } from './worldState'
 import type { StateView } from './worldState'
 
-/** Why a witness does not prove a block. */
+/** The reasons for which witness verification can fail. */
 export const WITNESS_ERRORS = [
   'malformed-witness',
   'wrong-old-root',
@@ -33,7 +37,7 @@ export const WITNESS_ERRORS = [
 ] as const
 export type WitnessError = (typeof WITNESS_ERRORS)[number]
 
-/** A node that remembers which of its children somebody has asked for. */
+/** A tree node wrapper that records which of its children have been accessed. */
 class TracedNode extends Node {
   #left: MerkleNode | null = null
   #right: MerkleNode | null = null
@@ -63,7 +67,7 @@ class TracedNode extends Node {
     return false
   }
 
-  /** What was read below this node, left before right. */
+  /** Adds the accessed part of this subtree to the multiproof, from left to right. */
   describe(into: Collected): void {
     if (this.#left === null && this.#right === null) return into.hash(this)
     into.branch()
@@ -72,7 +76,7 @@ class TracedNode extends Node {
   }
 }
 
-/** A record: read as a value or not at all. */
+/** Traces a record node, which is either read as a whole or not read at all. */
 class TracedRecord extends TracedNode {
   #read = false
 
@@ -104,7 +108,7 @@ function describeAll(node: MerkleNode, into: Collected): void {
   describeAll(node.right, into)
 }
 
-/** The two halves of a multiproof. */
+/** Collects the two parts of a compact multiproof: the descriptor bits and the leaves. */
 class Collected {
   readonly leaves: Uint8Array[] = []
   #bits: number[] = []
@@ -128,11 +132,12 @@ class Collected {
 }
 
 /**
- * Runs the block on its parent's state and keeps what it has read.
- * @returns the witness; the failure of a block that is not valid, or `too-large`
+ * Executes the block on its parent's state and records every node that it reads.
+ * @returns the witness, the execution failure if the block is invalid, or `too-large`
  */
 export function makeWitness(rules: ChainRules, parent: WorldState, block: Block): Result<StateWitness> {
-  // The root first: then every node has its hash, and hashing reads no children.
+  // Hash the tree first. Every node then has a cached hash, so later hashing is not traced as a
+  // read.
   parent.view.hashTreeRoot()
   const top = new TracedNode(parent.view.node)
   const index = new StateIndex()
@@ -149,14 +154,20 @@ export function makeWitness(rules: ChainRules, parent: WorldState, block: Block)
   return ok({ descriptor: collected.descriptor(), leaves, agents: places('agents'), memes: places('memes'), alliances: places('alliances') })
 }
 
-/** One spelling: a tree of n leaves has 2n − 1 nodes, and the bits after them are zero. The library looks at all of these but the first. */
+/**
+ * Whether the descriptor has the canonical encoding: 2n − 1 bits for a tree of n leaves, followed
+ * by zero padding.
+ */
 function isCanonical(descriptor: Uint8Array, leaves: number): boolean {
   const nodes = 2 * leaves - 1
   const padding = 8 * descriptor.length - nodes
   return padding >= 0 && padding < 8 && (descriptor.at(-1)! & ((1 << padding) - 1)) === 0
 }
 
-/** Hints that lead nowhere are no harm: what is not found is looked for in the order of the list. */
+/**
+ * Adds the witness's position hints to the index. Wrong hints are harmless, because a failed lookup
+ * falls back to walking the list in key order.
+ */
 function noteHints(index: StateIndex, view: StateView, witness: StateWitness): void {
   const note = (keys: KeyIndex, places: readonly number[], keyAt: (place: number) => Uint8Array): void => {
     for (const place of places) {
@@ -172,20 +183,24 @@ function noteHints(index: StateIndex, view: StateView, witness: StateWitness): v
   note(index.alliances, witness.alliances, place => view.social.alliances.getReadonly(place).toValue().id)
 }
 
-/** The part of a state that a witness holds; null when it holds none. */
+/**
+ * Builds the partial state that a witness contains, or returns an error code if the witness is
+ * malformed or does not match `oldRoot`.
+ */
 function partialState(witness: StateWitness, oldRoot: Uint8Array): WorldState | WitnessError {
   try {
     const { descriptor, leaves } = witness
     if (!isCanonical(descriptor, leaves.length)) return 'malformed-witness'
     const proof = { type: ProofType.compactMulti, leaves, descriptor } as const
-    // Before records are read out of it: reading drops what their chunks do not use.
+    // Check the root before decoding any records, because decoding discards the unused bytes of
+    // their leaves.
     if (!equalBytes(createNodeFromProof(proof).root, oldRoot)) return 'wrong-old-root'
     const view = State.getViewDU(State.createFromProof(proof).node)
     const index = new StateIndex()
     noteHints(index, view, witness)
     return new WorldState(view, index)
   } catch {
-    // The library throws for anything that is no tree, and for leaves that are none.
+    // The SSZ library throws if the proof is not a valid tree or has invalid leaves.
     return 'malformed-witness'
   }
 }
@@ -195,10 +210,12 @@ function refused(code: WitnessError, detail = ''): Result<never> {
 }
 
 /**
- * Whether this block leads from the old root to the one in its header.
- * @param oldRoot from the header of the block's parent, or any other place that is trusted
- * @param verify whether one signature holds; called for every acting agent and for the proposer
- * @returns the new root, or why not (`WITNESS_ERRORS`). Nothing a witness holds can make this throw
+ * Verifies that the block transforms the state with `oldRoot` into the state root in its header. No
+ * witness can make this function throw.
+ * @param oldRoot the parent's state root, from the parent's header or another trusted source
+ * @param verify verifies one signature. It is called for all transaction signatures and for the
+ *   proposer's signature.
+ * @returns the new root, or a failure with a code from `WITNESS_ERRORS`
  */
 export function checkWitness(
   rules: ChainRules,
@@ -227,7 +244,7 @@ export function checkWitness(
     const message = proposalBytes(rules.networkId, blockHash(rules.networkId, header))
     return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : refused('bad-signature', 'of the proposer')
   } catch {
-    // A rule wanted to read what the witness leaves out.
+    // A rule tried to read a node that the witness omits.
     return refused('incomplete-witness')
   }
 }

@@ -1,4 +1,7 @@
-/** A witness on the wire. How one is made and what it proves stands in witness.ts; apart from that, so that who only passes it on does not load the rules. */
+/**
+ * The wire format of a witness. It is separate from witness.ts, which creates and verifies
+ * witnesses, so that code that only relays them does not load the rules.
+ */
 import { MAX_WITNESS_LEAVES, MAX_WITNESS_PLACES, MAX_WITNESS_REPLY } from '../limits'
 import { ByteListType, ByteVectorType, ContainerType, ListBasicType, ListCompositeType, UintNumberType } from '../ssz'
 import type { ValueOf } from '../ssz'
@@ -6,8 +9,12 @@ import type { ValueOf } from '../ssz'
 const Places = new ListBasicType(new UintNumberType(4), MAX_WITNESS_PLACES)
 
 /**
- * `descriptor` and `leaves`: a compact multiproof (Ethereum consensus specifications, "SSZ Merkle multiproofs"): the tree from the root down, left before right, 0 for a node
- * whose children follow and 1 for one that is given by its hash. The places say where agents, memes and alliances stand that the block names. They are hints and are checked.
+ * `descriptor` and `leaves` form a compact multiproof (see "SSZ Merkle multiproofs" in the Ethereum
+ * consensus specifications). The descriptor lists the tree in pre-order, with 0 for a node whose
+ * children follow and 1 for a node given by its hash.
+ *
+ * `agents`, `memes` and `alliances` hold the positions of the records that the block refers to.
+ * They are untrusted hints, which the verifier checks.
  */
 export const StateWitness = new ContainerType({
   descriptor: new ByteListType(MAX_WITNESS_LEAVES / 4),
@@ -18,7 +25,7 @@ export const StateWitness = new ContainerType({
 })
 export type StateWitness = ValueOf<typeof StateWitness>
 
-/** The same with its leaves in few bytes (packedWitness.ts). */
+/** A `StateWitness` with compressed leaves (see packedWitness.ts). */
 export const PackedWitness = new ContainerType({
   descriptor: StateWitness.fields.descriptor,
   nodes: new ByteListType(MAX_WITNESS_REPLY),

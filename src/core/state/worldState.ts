@@ -1,6 +1,7 @@
 /**
- * The world after one block: an immutable Merkle tree. `edit` gives a mutable overlay that shares all untouched nodes, so snapshot, fork and
- * rollback are a pointer to an older root. Where in the tree something stands is known here and in the files beside this one, nowhere else.
+ * The world state after a block, as an immutable Merkle tree. `edit` returns a mutable overlay that
+ * shares all untouched nodes, so a snapshot, fork or rollback is just a reference to an older root.
+ * Only the files in this folder know the layout of the tree.
  */
 import { equalBytes, hexOf } from '../bytes'
 import { RECENT_HASHES } from '../limits'
@@ -19,8 +20,8 @@ import { ATTENDANCE_RULES, LEAVING_RULES, LONE_RULES, PACE_RULES, PAGE_RULES, SH
 export type StateView = CompositeViewDU<typeof State>
 
 /**
- * Where records stand in their lists, for all branches at once. Two branches may disagree about who stands at a place; every look-up is therefore checked
- * against the record itself. A cache, never a truth.
+ * Caches the list positions of records for all branches of the chain. Two branches may hold
+ * different records at one position, so every lookup is checked against the record itself.
  */
 export class StateIndex {
   readonly agents = new KeyIndex()
@@ -31,7 +32,7 @@ export class StateIndex {
 
 export interface ValidatorSet {
   epoch: number
-  /** Weight by public key, hex. */
+  /** Voting weights, keyed by public key in hex. */
   weights: ReadonlyMap<string, number>
   total: number
 }
@@ -41,17 +42,17 @@ export function validatorSet(epoch: number, entries: readonly ValidatorEntry[]):
   return { epoch, weights, total: entries.reduce((sum, entry) => sum + entry.weight, 0) }
 }
 
-/** Strictly more than two thirds of the registered weight. */
+/** Whether `weight` is strictly more than two thirds of the total weight. */
 export function isQuorum(weight: number, total: number): boolean {
   return 3 * weight > 2 * total
 }
 
-/** Smallest integer weight that is a quorum of `total`. */
+/** Returns the smallest integer weight that is a quorum of `total`. */
 export function quorumWeight(total: number): number {
   return Math.floor((2 * total) / 3) + 1
 }
 
-/** The order of the registry, as the tree has it now. */
+/** Exposes the agent registry as a list linked in order of public key. */
 function agentOrder(view: StateView): OrderedList {
   const { agents } = view
   return {
@@ -70,7 +71,7 @@ function agentOrder(view: StateView): OrderedList {
   }
 }
 
-/** The order of the alliances. */
+/** Exposes the alliances as a list linked in order of id. */
 export function allianceOrder({ social }: StateView): OrderedList {
   const { alliances } = social
   return {
@@ -91,9 +92,12 @@ export function allianceOrder({ social }: StateView): OrderedList {
 
 const NOBODY: ReadonlySet<number> = new Set()
 
-/** What can be read from a committed state and from one under construction alike. */
+/** The read operations shared by a committed state and a state that is being edited. */
 export abstract class StateReader {
-  /** Places in the registry of those who have said something of their presence since the last block. */
+  /**
+   * The registry positions of agents that registered, or whose status or heartbeat was updated,
+   * since the last block.
+   */
   readonly stirred: ReadonlySet<number> = NOBODY
 
   constructor(
@@ -101,22 +105,22 @@ export abstract class StateReader {
     readonly index: StateIndex
   ) {}
 
-  /** Of the newest block. */
+  /** The chain fields of the latest block, such as its height, timestamp and beacon. */
   get chain() {
     return this.view.blocks.chain
   }
 
-  /** What nobody owns, milli-units. */
+  /** The funds that no agent owns, in thousandths of a unit. */
   get treasury(): bigint {
     return this.view.agents.treasury
   }
 
-  /** What the family in force remembers, by its own schema. */
+  /** The private state of the active family, encoded with that family's own schema. */
   get memory(): Uint8Array {
     return this.view.blocks.config.memory
   }
 
-  /** A configuration that waits for its epoch. */
+  /** The configuration change that is waiting for its epoch, or null. */
   get scheduled(): { epoch: number; config: ChainConfig } | null {
     const { scheduled } = this.view.blocks.config
     return scheduled.length === 0 ? null : scheduled.getReadonly(0).toValue()
@@ -126,7 +130,7 @@ export abstract class StateReader {
     return this.view.agents.records.length
   }
 
-  /** Where an agent stands in the registry; null if the key is not registered. */
+  /** Returns an agent's position in the registry, or null if the key is not registered. */
   place(publicKey: Uint8Array): number | null {
     const { records } = this.view.agents
     for (const place of this.index.agents.places(publicKey)) {
@@ -140,14 +144,17 @@ export abstract class StateReader {
     return place === null ? null : this.agentAt(place)
   }
 
-  /** Everybody who ever came, in the order of their coming. */
+  /** Returns every agent that has ever registered, in order of registration. */
   abstract agents(): readonly AgentRecord[]
 
   agentAt(place: number): AgentRecord {
     return this.view.agents.records.getReadonly(place).toValue()
   }
 
-  /** An offer or an alliance, also one that has ended, until its record has given way. */
+  /**
+   * Returns an offer or alliance by id. One that has ended is available until its record is
+   * overwritten.
+   */
   alliance(id: Uint8Array): AllianceRecord | null {
     const place = placeOf(allianceOrder(this.view), this.index.alliances, id)
     return place === null ? null : this.view.social.alliances.getReadonly(place).toValue()
@@ -165,14 +172,17 @@ export abstract class StateReader {
     return this.view.agents.plots.getReadonly(place).toValue()
   }
 
-  /** Where an agent's plots stand in the register, the oldest first. */
+  /** Returns the positions of an agent's plots in the plot registry, oldest first. */
   plotPlaces(owner: Uint8Array): number[] {
     const { plots } = this.view.agents
     plots.commit()
     return [...this.index.plots.placesOf(owner, plots)].sort((a, b) => this.plotAt(a).registeredAt - this.plotAt(b).registeredAt || a - b)
   }
 
-  /** The record of an ancestor, the newest of which is the parent of the next block to be; null outside the last RECENT_HASHES. */
+  /**
+   * Returns the record of an ancestor, or null if it is not among the last RECENT_HASHES blocks.
+   * While a block is being executed, the newest record is that of its parent.
+   */
   blockRecord(height: number): BlockRecord | null {
     const { recent } = this.view.blocks
     const place = height % RECENT_HASHES
@@ -181,44 +191,51 @@ export abstract class StateReader {
     return record.height === height ? record : null
   }
 
-  /** Of the rules that the next block is made under (version.ts). */
+  /** The version of the rules that apply to the next block (see version.ts). */
   get rulesVersion(): number {
     return this.view.blocks.schemaVersion
   }
 
-  /** Whether R13 to R17 hold in this network. */
+  /** Whether R13 to R17 apply in this network. */
   get knowsLeaving(): boolean {
     return this.rulesVersion >= LEAVING_RULES
   }
 
-  /** Whether new plots have to be made of pages, and challenges ask for one leaf of each eight. */
+  /** Whether new plots must be made of pages, with challenges selecting one leaf in eight. */
   get asksForPages(): boolean {
     return this.rulesVersion >= PAGE_RULES
   }
 
-  /** Whether plots can show what they hold, and votes by space go by that. */
+  /**
+   * Whether plot owners can prove their space with shares, and membership by space uses the proved
+   * amount.
+   */
   get knowsShares(): boolean {
     return this.rulesVersion >= SHARE_RULES
   }
 
-  /** Whether a list of who may be here is kept. */
+  /** Whether the state maintains an attendance list. */
   get knowsAttendance(): boolean {
     return this.rulesVersion >= ATTENDANCE_RULES
   }
 
-  /** R10: whether the first block of a new pace comes at its next period, and a quicker pace holds as soon as it is decided. */
+  /**
+   * R10: whether the first block at a new pace is due at its next period, and a faster pace applies
+   * as soon as it is decided.
+   */
   get changesPaceAtOnce(): boolean {
     return this.rulesVersion >= PACE_RULES
   }
 
-  /** R3: whether a member that decides alone waits for two ranks at most. */
+  /** R3: whether a sole validator waits for at most two ranks. */
   get waitsForFew(): boolean {
     return this.rulesVersion >= LONE_RULES
   }
 
   /**
-   * R17: the newest height from which on members of at least a third of the weight in force have made
-   * blocks. Liars are fewer, so one of these makers was honest.
+   * R17: returns the latest height since which validators with at least a third of the current
+   * weight have proposed blocks, or 0 if there is none. Byzantine validators hold less than a
+   * third, so one of these proposers was honest.
    */
   #carriedSince(): number {
     const weights = new Map((this.decidedSets().sets[0] ?? []).map(({ publicKey, weight }) => [hexOf(publicKey), weight]))
@@ -237,9 +254,12 @@ export abstract class StateReader {
   }
 
   /**
-   * Who is here at `height`: active, and heard from on chain within `ttl` blocks before it. R17: silence counts
-   * only once somebody honest could have carried the next heartbeat, which is signed before half of the time is over.
-   * @returns a test for any number of agents; what they have in common is looked up once
+   * Returns a predicate for whether an agent is present at `height`: it is active and has a
+   * heartbeat on chain within the last `ttl` blocks. The predicate caches the lookup that all
+   * agents share.
+   *
+   * R17: an expired heartbeat makes an agent absent only once an honest proposer has had the
+   * opportunity to include the next one, which the agent signs within half of `ttl`.
    */
   hereAt(height: number, ttl: number): (agent: AgentRecord) => boolean {
     let carriedSince: number | null = null
@@ -251,7 +271,9 @@ export abstract class StateReader {
     }
   }
 
-  /** Validators by epoch, from the next height's on. */
+  /**
+   * Returns the decided validator sets, one per epoch, starting with the epoch of the next height.
+   */
   decidedSets(): { epoch: number; sets: ValidatorEntry[][] } {
     const { epoch, sets } = this.view.blocks.validators
     return { epoch, sets: sets.getAllReadonly().map(list => list.getAllReadonlyValues()) }
@@ -266,12 +288,12 @@ export class WorldState extends StateReader {
   #rulesVersion: number | null = null
   readonly #records = new Map<string, AgentRecord>()
 
-  /** @throws an error of the library for bytes that are no state */
+  /** @throws an SSZ library error if the bytes are not a valid state */
   static decode(bytes: Uint8Array, index: StateIndex): WorldState {
     return WorldState.of(State.deserializeToViewDU(bytes), index)
   }
 
-  /** A state whose records the index does not know yet. */
+  /** Wraps a view as a state and adds all of its records to the index. */
   static of(view: StateView, index: StateIndex): WorldState {
     view.agents.records.getAllReadonly().forEach(({ publicKey }, place) => index.agents.note(publicKey, place))
     view.memes.records.getAllReadonly().forEach(({ id }, place) => index.memes.note(id, place))
@@ -287,7 +309,7 @@ export class WorldState extends StateReader {
     return (this.#root ??= this.view.hashTreeRoot())
   }
 
-  /** Asked with every message. */
+  /** Cached because it is read for every message. */
   override get rulesVersion(): number {
     return (this.#rulesVersion ??= super.rulesVersion)
   }
@@ -300,7 +322,7 @@ export class WorldState extends StateReader {
     return this.chain.timestamp
   }
 
-  /** @returns a record that is shared by all who ask */
+  /** @returns a cached record that all callers share and must not modify */
   override agent(publicKey: Uint8Array): AgentRecord | null {
     const key = hexOf(publicKey)
     const known = this.#records.get(key)
@@ -314,12 +336,15 @@ export class WorldState extends StateReader {
     return (this.#agents ??= this.view.agents.records.getAllReadonlyValues())
   }
 
-  /** What decides about the next block. */
+  /** The configuration that applies to the next block. */
   get config(): ChainConfig {
     return (this.#config ??= this.view.blocks.config.active.toValue())
   }
 
-  /** The validator set of the next height's epoch, then those of the epochs after it, as far as they are decided (R9). */
+  /**
+   * The validator set of the next height's epoch, followed by the decided sets of later epochs
+   * (R9).
+   */
   get sets(): readonly ValidatorSet[] {
     if (this.#sets === null) {
       const { epoch, sets } = this.view.blocks.validators
@@ -335,19 +360,22 @@ export class WorldState extends StateReader {
     return current
   }
 
-  /** Mutable copy; commit it by `finish`. */
+  /** Returns a mutable copy of this state. Call `finish` on it to commit the changes. */
   edit(): StateEdit {
     return new StateEdit(this.view.clone(true), this.index)
   }
 }
 
-/** A state under construction. Dropping it undoes everything. */
+/** A state that is being edited. Discarding the edit discards all of its changes. */
 export class StateEdit extends StateReader {
-  /** Records as they are in the tree now, by public key (hex): a block of transfers asks for the same few again and again. */
+  /**
+   * The current agent records, keyed by public key in hex. A block of transfers reads the same few
+   * records repeatedly.
+   */
   readonly #known = new Map<string, { place: number; record: AgentRecord }>()
   override readonly stirred = new Set<number>()
 
-  /** @returns a record that is shared by all who ask */
+  /** @returns a cached record that all callers share and must not modify */
   override agent(publicKey: Uint8Array): AgentRecord | null {
     return this.#find(publicKey)?.record ?? null
   }
@@ -412,9 +440,9 @@ export class StateEdit extends StateReader {
     for (const set of sets) validators.sets.push(ValidatorList.getViewDU(treeOfSet(set)))
   }
 
-  /** Every agent as it is now. */
+  /** Returns all agent records, including pending changes. */
   override agents(): readonly AgentRecord[] {
-    // The library reads a whole list only when nothing in it is pending.
+    // The SSZ library can read a whole list only if it has no uncommitted changes.
     this.view.commit()
     return this.view.agents.records.getAllReadonlyValues()
   }
@@ -429,10 +457,10 @@ export class StateEdit extends StateReader {
     this.view.agents.records.set(found.place, AgentRecord.getViewDU(node))
   }
 
-  /** Registers an agent; its place in the order is found here. */
+  /** Registers an agent and links it into the key order. */
   append(record: Omit<AgentRecord, 'next'>): void {
     const place = this.agentCount
-    // The neighbour in the order names another one after it now.
+    // Linking changes the predecessor's `next` pointer, which makes its cached record stale.
     this.#known.clear()
     const next = linkAt(agentOrder(this.view), this.index.agents, record.publicKey, place)
     this.view.agents.records.push(AgentRecord.toViewDU({ ...record, next }))
@@ -440,12 +468,14 @@ export class StateEdit extends StateReader {
     this.stirred.add(place)
   }
 
-  /** Adds space to the register. */
+  /** Adds a plot to the end of the plot registry. */
   appendPlot(plot: Plot): void {
     this.placePlot(this.plotCount, plot)
   }
 
-  /** @param place of a plot that gives way, or the one after the last */
+  /**
+   * @param position the position of the plot to replace, or the length of the registry to append
+   */
   placePlot(place: number, plot: Plot): void {
     const { plots } = this.view.agents
     const record = plots.type.elementType.toViewDU(plot)
@@ -453,7 +483,10 @@ export class StateEdit extends StateReader {
     else plots.push(record)
   }
 
-  /** The block that the state so far belongs to gets its record, now that its hash is known. A full round of records goes into the history as one root. */
+  /**
+   * Stores the record of the parent block, whose hash is only now known. Whenever the ring buffer
+   * of recent blocks completes a cycle, its root is appended to the history.
+   */
   recordBlock(parent: WorldState, hash: Uint8Array): void {
     const { height, parent: parentHash, timestamp, producer, txRoot } = parent.chain
     const { recent, history } = this.view.blocks
@@ -464,7 +497,7 @@ export class StateEdit extends StateReader {
     if (place === RECENT_HASHES - 1) history.push(Bytes32.toViewDU(recent.hashTreeRoot()))
   }
 
-  /** The state as it is now, while the edit goes on. */
+  /** Returns a snapshot of the current contents without ending the edit. */
   preview(): WorldState {
     this.view.commit()
     return new WorldState(this.view.clone(true), this.index)
@@ -478,17 +511,23 @@ export class StateEdit extends StateReader {
 
 let lastSet: { entries: readonly ValidatorEntry[]; tree: MerkleNode } | undefined
 
-/** Most epochs have the set of the one before: its tree is hashed already. */
+/**
+ * Returns the tree of a validator set. Most epochs repeat the previous set, so the last tree and
+ * its hashes are reused.
+ */
 function treeOfSet(entries: readonly ValidatorEntry[]): MerkleNode {
   const isSame = ({ publicKey, weight }: ValidatorEntry, i: number): boolean => weight === entries[i]!.weight && equalBytes(publicKey, entries[i]!.publicKey)
   if (lastSet?.entries.length !== entries.length || !lastSet.entries.every(isSame)) lastSet = { entries, tree: ValidatorList.toViewDU([...entries]).node }
   return lastSet.tree
 }
 
-/** Most epochs have the very tree of the one before, and so share all that is remembered with its weights. */
+/**
+ * Most epochs reuse the previous epoch's tree, so they share one weights map and everything cached
+ * for it.
+ */
 const setIn = memo((tree: MerkleNode) => validatorSet(0, ValidatorList.tree_toValue(tree)))
 
-/** Plots change seldom: states that share the list's tree share the values read from it. */
+/** Plots rarely change, so states that share the list's tree also share the decoded values. */
 const plotValues = new WeakMap<object, readonly Plot[]>()
 
 function plotsOf(view: StateView): readonly Plot[] {
@@ -500,7 +539,9 @@ function plotsOf(view: StateView): readonly Plot[] {
   return values
 }
 
-/** Active, and heard from on chain within `ttl` blocks before `height`. */
+/**
+ * Whether the agent is active and has a heartbeat on chain within the `ttl` blocks before `height`.
+ */
 export function isAlive(agent: AgentRecord, height: number, ttl: number): boolean {
   return agent.status === AGENT_ACTIVE && agent.lastHeartbeat + ttl >= height
 }

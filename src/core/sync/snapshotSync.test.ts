@@ -1,4 +1,7 @@
-/** The way to a later state, without nodes: who is asked for what, whom a lie costs, what a restart keeps. */
+/**
+ * Tests snapshot sync without real nodes, covering request scheduling, penalties and resuming after
+ * a restart.
+ */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex, u32le } from '../bytes'
 import { taggedHash } from '../crypto/hash'
@@ -22,7 +25,10 @@ const signers = new Map(network.signers.map(signer => [toHex(signer.publicKey), 
 const light = lightNetwork(network.genesis)
 const trusted = genesisTrust(network.genesis)
 
-/** What a peer has that is at `height`: the state with so many agents more than genesis, certified by the members of the genesis. */
+/**
+ * Creates a peer's snapshot at `height`, with `agents` more agents than genesis, certified by the
+ * genesis validators.
+ */
 function snapshotAt(height: number, agents: number, members = network.signers) {
   const edit = genesis.edit()
   for (let i = 0; i < agents; i++) edit.append(newAgent(taggedHash('agent', u32le(i)), nameToBytes(`Agent ${i}`), 5n, 1))
@@ -41,7 +47,7 @@ type Snapshot = ReturnType<typeof snapshotAt>
 const big = snapshotAt(HEIGHT, 7000)
 const small = snapshotAt(HEIGHT, 100)
 
-/** Drives one sync by hand: `asks` are under way until they are answered. */
+/** Drives one sync by hand. A request stays in `requests` until the test answers or fails it. */
 class Bench {
   readonly asks = new Map<number, Ask>()
   readonly penalised: [peer: string, reason: string][] = []
@@ -63,7 +69,7 @@ class Bench {
     return asks
   }
 
-  /** Answers what this peer was asked, the oldest first; `with` stands for its copy of the world. */
+  /** Answers this peer's oldest pending request from the given snapshot. */
   answer(peer: string, { reply, chunks }: Pick<Snapshot, 'reply' | 'chunks'>): boolean {
     const found = [...this.asks].find(([, ask]) => ask.peer === peer)
     if (found === undefined) return false
@@ -87,7 +93,10 @@ class Bench {
     for (const [id, ask] of this.asks) if (ask.peer === peer && this.asks.delete(id)) this.sync.failed(id, this.now)
   }
 
-  /** Honest peers answer everything, in turns; the others never. @returns rounds until it was over */
+  /**
+   * Lets the listed peers answer one request each per round. Other peers never answer.
+   * @returns The number of rounds until the sync ended.
+   */
   run(world: Readonly<Record<string, Pick<Snapshot, 'reply' | 'chunks'>>>): number {
     for (let round = 0; round < 1000; round++, this.now += 100) {
       this.ask()
@@ -103,8 +112,8 @@ const damagedChunks = (snapshot: Snapshot) => ({
   chunks: new Map([...snapshot.chunks].map(([root, bytes]) => [root, bytes.map((byte, i) => (i === 40 ? byte ^ 1 : byte))]))
 })
 
-describe('from a trusted state to a later one (T057–T065)', () => {
-  it('asks all peers at once, each for other parts, and ends with the state that the header names (T062, T065)', () => {
+describe('SnapshotSync', () => {
+  it('downloads different chunks from all peers in parallel and assembles the certified state', () => {
     const bench = new Bench(['a', 'b', 'c', 'd'])
     bench.ask()
     bench.answer('a', big)
@@ -119,7 +128,7 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     expect(state.agent(taggedHash('agent', u32le(6999)))?.balance).toBe(5n)
   })
 
-  it('asks only for what its own state does not have (T061)', () => {
+  it('requests only the chunks that its own state lacks', () => {
     const bench = new Bench(['a'], small.state)
     bench.ask()
     bench.answer('a', big)
@@ -130,7 +139,7 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     expect(bench.sync.missing().filter(root => own.has(root))).toEqual([])
   })
 
-  it('a liar is named with its lie, asked no more, and held up nobody (T059)', () => {
+  it('penalises and excludes a peer that sends a corrupt chunk, and completes with the others', () => {
     const bench = new Bench(['a', 'liar', 'c'])
     bench.run({ a: big, liar: damagedChunks(big), c: big })
     expect(bench.sync.phase).toBe('complete')
@@ -138,14 +147,14 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     expect(bench.sync.progress.peers).toBe(2)
   })
 
-  it('a peer that never answers holds up nothing: what it owes goes to others once nothing else is left (T062)', () => {
+  it('requests an unresponsive peer\'s chunks from other peers once nothing else is left', () => {
     const bench = new Bench(['a', 'b', 'stalled'])
     expect(bench.run({ a: big, b: big })).toBeLessThan(20)
     expect(bench.sync.phase).toBe('complete')
     expect([...bench.asks.values()].every(({ peer }) => peer === 'stalled')).toBe(true)
   })
 
-  it('who fails rests, and after some failures is left alone; nobody left is the end', () => {
+  it('backs off from a failing peer, excludes it after four failures, and fails when no peer is left', () => {
     const bench = new Bench(['a'])
     bench.ask()
     for (let i = 0; i < 4; i++) {
@@ -158,7 +167,7 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     expect(bench.penalised).toEqual([])
   })
 
-  it('goes on from what the disk has kept, and checks it like anything else (T064)', () => {
+  it('resumes from stored chunks and discards a corrupt one', () => {
     const first = new Bench(['a', 'b'])
     first.ask()
     first.answer('a', big)
@@ -180,7 +189,7 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     expect(second.sync.outcome(new StateIndex()).state.root).toEqual(big.state.root)
   })
 
-  it('moves on with its peers to a newer snapshot, and keeps what both have', () => {
+  it('switches to a newer snapshot when its peers drop the old one', () => {
     const newer = snapshotAt(HEIGHT + 1, 7010)
     const bench = new Bench(['a', 'b'])
     bench.ask()
@@ -188,7 +197,8 @@ describe('from a trusted state to a later one (T057–T065)', () => {
     bench.ask()
     bench.answer('a', big)
     const { done } = bench.sync.progress
-    // Both have dropped the old one: of its chunks they have those that the newer one names.
+    // Both peers have dropped the old snapshot and can serve only the chunks that it shares with
+    // the new one.
     bench.run({ a: newer, b: newer })
     expect(bench.sync.phase).toBe('complete')
     expect(done).toBeGreaterThan(10)
@@ -196,14 +206,14 @@ describe('from a trusted state to a later one (T057–T065)', () => {
   })
 })
 
-describe('a state that nobody vouches for is not taken (F-29, T060)', () => {
+describe('SnapshotSync with invalid or useless replies', () => {
   const outcomeOf = (world: Pick<Snapshot, 'reply' | 'chunks'>, above = 0) => {
     const bench = new Bench(['x'], genesis, above)
     bench.run({ x: world })
     return { phase: bench.sync.phase, penalised: bench.penalised.map(([, reason]) => reason) }
   }
 
-  it('a header without a quorum, or signed by strangers', () => {
+  it('rejects a header whose certificate lacks a quorum or is for another block', () => {
     const [header] = small.reply.headers
     const [thin] = snapshotAt(HEIGHT, 100).reply.headers
     thin!.certificate.signatures = thin!.certificate.signatures.slice(0, 2)
@@ -215,7 +225,7 @@ describe('a state that nobody vouches for is not taken (F-29, T060)', () => {
     expect(outcomeOf({ ...small, reply: { ...small.reply, headers: [other] } }).phase).toBe('failed')
   })
 
-  it('another block, another body, another manifest', () => {
+  it('penalises a peer whose block or manifest does not match the header', () => {
     const [block] = small.reply.blocks
     const strange = { ...block!, header: { ...block!.header, timestamp: 1 } }
     expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [strange] } })).toEqual({ phase: 'failed', penalised: ['a snapshot with another block'] })
@@ -223,12 +233,12 @@ describe('a state that nobody vouches for is not taken (F-29, T060)', () => {
     expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: small.manifest.slice(1) } }).penalised).toEqual([expect.stringMatching(/^manifest: /)])
   })
 
-  it('nothing, or an older state than this node has: no fault, and no use', () => {
+  it('fails without a penalty when the peer has no snapshot or only an old one', () => {
     expect(outcomeOf({ ...small, reply: { headers: [], blocks: [], manifest: new Uint8Array(0) } })).toEqual({ phase: 'failed', penalised: [] })
     expect(outcomeOf(small, HEIGHT)).toEqual({ phase: 'failed', penalised: [] })
   })
 
-  it('an answer of another length, and answers that nobody waits for', () => {
+  it('ignores unsolicited replies and excludes a peer that sends the wrong number of chunks', () => {
     const bench = new Bench(['x'])
     bench.ask()
     const [first] = bench.asks.keys()

@@ -1,16 +1,21 @@
 /**
- * Fetching a state instead of replaying the blocks that made it (PROTOCOL "Catching up"): a pure state machine. What it wants to know comes out as data, what peers answered goes in;
- * whoever drives it owns the sending, the clock and the disk. (The shape is that of smoldot's `lib/src/sync/all.rs`: desired requests out, responses in.)
+ * A pure state machine that downloads a state instead of replaying its blocks (see "Catching up" in
+ * docs/PROTOCOL.md). It emits requests and consumes responses, like smoldot's
+ * `lib/src/sync/all.rs`. The caller owns the network, the clock and storage.
  *
- *     manifest ──► headers ──► stored ──► chunks ──► complete
- *     a peer's     its header   what an    the rest,
- *     snapshot     linked to    earlier    from all
- *                  what this    attempt    peers at
- *                  node trusts  has left   once
+ * The phases are:
+ * - `manifest`: ask a peer for its newest snapshot.
+ * - `headers`: link the snapshot's state header to this node's trusted state.
+ * - `stored`: load the chunks saved by an earlier attempt.
+ * - `chunks`: download the remaining chunks from all peers in parallel.
+ * - `complete`: the state is ready.
  *
- * Who is believed what: a snapshot's state header only when a chain of certificates leads to it from the state that this node has executed itself (core/light); the manifest because it hashes up to
- * that header's state root; a chunk because it hashes up to its name in the manifest. So any peer may deliver any part, in any order, and a lie costs its teller the link and nobody else more than
- * one answer. A peer that is merely slow keeps nothing waiting: what it was asked for goes to others when its time is up, and as soon as nothing else is left to ask for.
+ * No peer is trusted. The state header is accepted only if a chain of certificates leads to it from
+ * a state that this node executed itself (see core/light). The manifest must hash to that header's
+ * state root, and each chunk must hash to its root in the manifest. Any peer may therefore deliver
+ * any part in any order, and invalid data wastes one response and gets its sender disconnected. A
+ * slow peer cannot block progress, because its chunks are requested from other peers after a
+ * timeout, or as soon as nothing else is left to request.
  */
 import { equalBytes, fromHex } from '../bytes'
 import { MAX_CHUNK_REQUEST } from '../limits'
@@ -25,17 +30,29 @@ import { readManifest, StateAssembly } from '../state/chunks'
 import type { StateIndex, WorldState } from '../state/worldState'
 import type { ManifestReply } from './messages'
 
-/** Chunk requests that one peer is given at a time: the second travels while the first is answered. */
+/**
+ * The number of concurrent chunk requests per peer. With two, one is in transit while the other is
+ * being answered.
+ */
 const ASKS_PER_PEER = 2
-/** Chunk requests under way, all peers together: leaves room for the node's other questions. */
+/**
+ * The maximum number of concurrent chunk requests across all peers, which leaves capacity for the
+ * node's other requests.
+ */
 const MAX_ASKS = 8
-/** How many peers are asked for the same chunks when there is nothing else left to ask for: the slowest one does not decide when it ends. */
+/**
+ * The maximum number of peers asked for the same chunk once every chunk has been requested.
+ * Duplicates stop the slowest peer from determining the finish time.
+ */
 const MAX_COPIES = 2
-/** A peer that has failed rests so long, ms, doubled with each failure in a row … */
+/** The backoff after a peer's first failed request. It doubles with each consecutive failure. */
 const REST_MS = 1000
-/** … and is not asked any more after so many. */
+/** A peer is excluded after this many consecutive failures. */
 const MAX_FAILURES = 4
-/** Snapshots that are tried one after another: peers move on to newer ones while this node fetches. */
+/**
+ * The maximum number of snapshots tried in one sync. Peers may switch to newer snapshots during the
+ * download.
+ */
 const MAX_TARGETS = 16
 
 /** The reason given for a state header whose validator set contradicts the trusted one. */
@@ -50,18 +67,20 @@ export type SyncPhase = 'manifest' | 'headers' | 'stored' | 'chunks' | 'complete
 
 export interface SyncProgress {
   phase: SyncPhase
-  /** Of the snapshot, once its header is certified. */
+  /** The snapshot's height, or null until its header has been verified. */
   height: number | null
-  /** Chunks of the state that are here, and all. */
+  /** The number of chunks obtained so far, out of `total`. */
   done: number
   total: number
-  /** Fetched from peers and from the disk. */
+  /** The number of bytes loaded from peers and from storage. */
   bytes: number
-  /** Peers that are asked, or may be. */
+  /** The number of peers that have not been excluded. */
   peers: number
 }
 
-/** What the way ended with. `steps`: the state headers that lead to `header`, itself the last. */
+/**
+ * The result of a completed sync. `steps` is the chain of state headers that ends with `header`.
+ */
 export interface SyncOutcome {
   state: WorldState
   block: Block
@@ -70,13 +89,13 @@ export interface SyncOutcome {
 }
 
 interface Peer {
-  /** It has shown its snapshot, or has none. */
+  /** Whether the peer has answered a manifest request, with or without a snapshot. */
   tried: boolean
   failures: number
   restsUntil: number
-  /** It lied; nothing more of it is looked at. */
+  /** Whether the peer is ignored because it sent invalid data or failed too often. */
   out: boolean
-  /** Chunks that it has not. */
+  /** The roots of the chunks that the peer does not have. */
   readonly lacks: Set<string>
 }
 
@@ -90,7 +109,7 @@ export class SnapshotSync {
   readonly #peers = new Map<string, Peer>()
   readonly #asks = new Map<number, Ask>()
   #phase: SyncPhase = 'manifest'
-  /** The snapshot that a peer has shown, while its header is being linked. */
+  /** The snapshot offered by a peer, while its header is being linked to the trusted state. */
   #shown: { peer: string; header: StateHeader; block: Block; manifest: Uint8Array; way: HeaderSync } | null = null
   #target: Target | null = null
   #source: string | null = null
@@ -99,9 +118,10 @@ export class SnapshotSync {
   #fresh: { root: string; bytes: Uint8Array }[] = []
 
   /**
-   * @param trusted the final block of this node, and the sets that its state names
-   * @param own its state: what it shares with the newer one need not be fetched
-   * @param above only snapshots above this height are worth the way
+   * @param trusted This node's final block and the validator sets in its state.
+   * @param ownState The state after that block. Chunks that it shares with the snapshot are not
+   *   downloaded.
+   * @param above Snapshots at or below this height are ignored.
    */
   constructor(
     readonly network: LightNetwork,
@@ -126,12 +146,15 @@ export class SnapshotSync {
     }
   }
 
-  /** The peer that has shown the snapshot that is being fetched. */
+  /** The peer that offered the snapshot being downloaded. */
   get source(): string | null {
     return this.#source
   }
 
-  /** Who can be asked now, the best first. Who lied is remembered for as long as it is linked. */
+  /**
+   * Updates the list of available peers. New peers are tried in the given order. An excluded peer
+   * stays excluded for as long as it is in the list.
+   */
   setPeers(peers: readonly string[]): void {
     for (const peer of this.#peers.keys()) {
       if (peers.includes(peer)) continue
@@ -143,14 +166,18 @@ export class SnapshotSync {
     }
   }
 
-  // -------------------------------------------------------------------------------------------------------------------- asking
+  // -------------------------------------------------------------------------------------- requests
 
-  /** What to ask next; each must be sent, and reported by `sent`. @param room for so many requests at most */
+  /**
+   * Returns the requests to send now. The caller must send each one and report it through `sent`.
+   * @param limit The maximum number of requests to return.
+   */
   wants(now: number, room: number): Ask[] {
     const asks: Ask[] = []
     for (let next = this.#next(now); next !== null && asks.length < room; next = this.#next(now)) {
       asks.push(next)
-      // Counts as under way while the list is made; `sent` gives it its number.
+      // A temporary negative id counts the request as in flight while the list is built. `sent`
+      // registers the real id.
       this.#asks.set(-asks.length, next)
     }
     for (let i = 1; i <= asks.length; i++) this.#asks.delete(-i)
@@ -161,7 +188,7 @@ export class SnapshotSync {
     this.#asks.set(id, ask)
   }
 
-  /** When a peer that rests may be asked again; Infinity when none rests. */
+  /** Returns when the next peer's backoff ends, or Infinity if no peer is backing off. */
   wakeAt(now: number): number {
     return Math.min(Infinity, ...[...this.#peers.values()].filter(({ out, restsUntil }) => !out && restsUntil > now).map(({ restsUntil }) => restsUntil))
   }
@@ -209,13 +236,16 @@ export class SnapshotSync {
     return this.#copy(under, now) ?? this.#giveUp(under, missing)
   }
 
-  /** Peers with room for a request, the least busy first. */
+  /** Returns the peers that can take another request, least busy first. */
   #idlest(under: readonly Ask[], now: number): [string, Peer][] {
     const busy = (name: string): number => under.filter(({ peer }) => peer === name).length
     return [...this.#peers].filter(([name, peer]) => this.#mayAsk(peer, now) && busy(name) < ASKS_PER_PEER).sort((a, b) => busy(a[0]) - busy(b[0]))
   }
 
-  /** Everything has been asked for: whoever is idle is asked for what others still owe, the oldest debt first. */
+  /**
+   * Once every chunk has been requested, asks an idle peer for chunks that other peers have not yet
+   * delivered, oldest request first.
+   */
   #copy(under: readonly Extract<Ask, { kind: 'chunks' }>[], now: number): Ask | null {
     for (const [name, peer] of this.#idlest(under, now)) {
       if (under.some(ask => ask.peer === name)) continue
@@ -229,7 +259,10 @@ export class SnapshotSync {
     return null
   }
 
-  /** Nobody who is left has what is missing: the peers have moved on to a newer snapshot, or are gone. */
+  /**
+   * Returns to the manifest phase if no remaining peer has any missing chunk, which happens when
+   * peers switch to a newer snapshot or leave. Fails the sync if no peers or attempts remain.
+   */
   #giveUp(under: readonly Ask[], missing: readonly string[]): null {
     const live = [...this.#peers.values()].filter(({ out }) => !out)
     if (under.length > 0 || live.some(peer => missing.some(root => !peer.lacks.has(root)))) return null
@@ -241,9 +274,12 @@ export class SnapshotSync {
     return null
   }
 
-  // ------------------------------------------------------------------------------------------------------------------- answers
+  // ------------------------------------------------------------------------------------- responses
 
-  /** The request was not answered, or refused. @returns whether it was one of these requests */
+  /**
+   * Reports that a request went unanswered or was rejected.
+   * @returns Whether the request belonged to this sync.
+   */
   failed(id: number, now: number): boolean {
     const ask = this.#asks.get(id)
     this.#asks.delete(id)
@@ -260,7 +296,7 @@ export class SnapshotSync {
     return true
   }
 
-  /** @returns why the peer is to be penalised, or null */
+  /** @returns The reason to penalise the peer, or null. */
   takeManifest(id: number, { headers, blocks, manifest }: ManifestReply): string | null {
     const peer = this.#answered(id, 'manifest')
     if (peer === null || this.#phase !== 'manifest') return null
@@ -275,19 +311,26 @@ export class SnapshotSync {
     return this.#walk(header)
   }
 
-  /** @param header none: the peer has none there. @returns why the peer is to be penalised, or null */
+  /**
+   * @param header Null if the peer has no header for the query.
+   * @returns The reason to penalise the peer, or null.
+   */
   takeStateHeader(id: number, header: StateHeader | null): string | null {
     const peer = this.#answered(id, 'stateHeader')
     return peer === null || this.#phase !== 'headers' ? null : this.#walk(header)
   }
 
-  /** One header further; at the end of the way the manifest is read. */
+  /**
+   * Passes one answer to the header sync, and reads the manifest once the snapshot's header is
+   * trusted.
+   */
   #walk(answer: StateHeader | null): string | null {
     const { peer, header, block, manifest, way } = this.#shown!
     const taken = way.take(answer)
     if (!taken.ok) {
       this.#turnAway(peer)
-      // What does not link may be the fault of nobody: it is too far away, and the headers between are not stored there.
+      // A missing link is not penalised, because an honest peer may simply not store the
+      // intermediate headers.
       return taken.code === 'unlinked' || taken.code === 'not-linked' ? null : this.#expose(peer, `state header: ${taken.code}`)
     }
     if (taken.value === 'more') return null
@@ -314,7 +357,10 @@ export class SnapshotSync {
     return null
   }
 
-  /** Chunks that an earlier attempt has left on the disk; they are verified like any. @param last nothing more will come from there */
+  /**
+   * Adds chunks that an earlier attempt saved to storage. They are verified like downloaded chunks.
+   * @param last Whether this is the last batch from storage.
+   */
   takeStored(chunks: readonly { root: string; bytes: Uint8Array }[], last: boolean): void {
     if (this.#phase !== 'stored' && this.#phase !== 'chunks') return
     for (const { root, bytes } of chunks) if (this.#assembly!.isMissing(root)) this.#assembly!.take(root, bytes)
@@ -322,7 +368,10 @@ export class SnapshotSync {
     this.#settle()
   }
 
-  /** Each chunk is verified before it counts. @returns why the peer is to be penalised, or null */
+  /**
+   * Verifies and adds the chunks of a response.
+   * @returns The reason to penalise the peer, or null.
+   */
   takeChunks(id: number, chunks: readonly Uint8Array[]): string | null {
     const ask = this.#asks.get(id)
     const peer = this.#answered(id, 'chunks')
@@ -340,27 +389,33 @@ export class SnapshotSync {
     return null
   }
 
-  /** Names of the chunks that are still missing. */
+  /** Returns the roots of the chunks that are still missing. */
   missing(): string[] {
     return this.#assembly?.missing() ?? []
   }
 
-  /** Chunks that have come and been verified since the last call, to be kept on the disk. */
+  /** Returns the chunks downloaded and verified since the last call, for the caller to persist. */
   takeFresh(): { root: string; bytes: Uint8Array }[] {
     const fresh = this.#fresh
     this.#fresh = []
     return fresh
   }
 
-  /** @param index where the places of agents are noted. Call when complete. */
+  /**
+   * Returns the assembled state. Call it only in the `complete` phase.
+   * @param index Receives the registry positions of the state's agents.
+   */
   outcome(index: StateIndex): SyncOutcome {
     assert(this.#target !== null && this.#assembly !== null, 'the way is complete')
     return { ...this.#target, state: this.#assembly.finish(index) }
   }
 
-  // ---------------------------------------------------------------------------------------------------------------------- peers
+  // ----------------------------------------------------------------------------------------- peers
 
-  /** The peer that answers this request; null when nobody waits for it, or it is out. */
+  /**
+   * Removes a request from those in flight and returns its peer, or null if the response is
+   * unexpected or the peer is excluded.
+   */
   #answered(id: number, kind: Ask['kind']): { name: string; state: Peer } | null {
     const ask = this.#asks.get(id)
     this.#asks.delete(id)
@@ -389,12 +444,12 @@ export class SnapshotSync {
   }
 }
 
-/** Is this the block whose header the state header shows, body included? */
+/** Returns whether the block, including its body, matches the state header. */
 function sameBlock(networkId: Uint8Array, { header }: StateHeader, block: Block): boolean {
   return equalBytes(blockHash(networkId, header), blockHash(networkId, block.header)) && equalBytes(transactionRoot(block.transactions), header.txRoot)
 }
 
-/** The roots of a chunks request, for the wire. */
+/** Converts hex chunk roots to the bytes sent in a request. */
 export function rootBytes(roots: readonly string[]): Uint8Array[] {
   return roots.map(root => {
     const bytes = fromHex(root)

@@ -8,7 +8,7 @@ import type { Personality, PersonalityType } from './personalities'
 
 const bytes = (fill: number) => new Uint8Array(32).fill(fill)
 const whim = { judge: bytes(1), block: bytes(2) }
-/** The same type without its whims: what is left is arithmetic. */
+/** Returns a personality with its noise turned off, so that scores depend only on the facts. */
 const sober = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
 const of = (personality: Personality, facts: Partial<Facts> = {}, on = whim) => judge(personality, { ...NEUTRAL_FACTS, ...facts }, on)
 const scoreOf = (type: PersonalityType, facts: Partial<Facts> = {}) => of(sober(type), facts).score
@@ -40,8 +40,8 @@ const someVector: fc.Arbitrary<Personality> = fc
 const anybody = fc.oneof(fc.constantFrom(...PERSONALITIES), someVector)
 const anyKey = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-describe('the table (D-01, P054)', () => {
-  it('nine types, each a vector that could also be typed in', () => {
+describe('personality table', () => {
+  it('defines nine types that each pass personality validation', () => {
     expect(PERSONALITIES.map(({ type }) => type)).toEqual(PERSONALITY_TYPES)
     expect(new Set(PERSONALITY_TYPES).size).toBe(9)
     for (const personality of PERSONALITIES) expect(checkPersonality(personality), personality.type).toBeNull()
@@ -58,12 +58,12 @@ describe('the table (D-01, P054)', () => {
     ['rational', [650, 200, 150, 0, 550, 0]],
     ['emotional', [200, 600, 200, 0, 500, 120]],
     ['strategic', [300, 500, 200, 0, 520, 20]]
-  ])('%s', (type, row) => {
+  ])('gives the %s personality its specified weights, threshold and chaos', (type, row) => {
     const { weights, threshold, chaos } = personalityOf(type)
     expect([weights.technical, weights.social, weights.meme, weights.extra, threshold, chaos]).toEqual(row)
   })
 
-  it('a typed-in vector is refused when it is out of range, broken, or does not add up', () => {
+  it('rejects a custom personality with out-of-range or fractional values, or weights that do not sum to 1000', () => {
     const base = personalityOf('neutral')
     const bad: Personality[] = [
       { ...base, threshold: 1001 },
@@ -76,15 +76,15 @@ describe('the table (D-01, P054)', () => {
     for (const personality of bad) expect(checkPersonality(personality)).toMatchObject({ code: 'bad-personality' })
   })
 
-  it('a key that has chosen nothing has one of the nine, always the same, and all nine occur', () => {
+  it('spreads default personalities evenly over all nine types by key', () => {
     const types = Array.from({ length: 256 }, (_, i) => defaultPersonality(Uint8Array.of(0, 0, 0, i)).type)
     expect(new Set(types).size).toBe(9)
     for (const type of PERSONALITY_TYPES) expect(types.filter(other => other === type).length).toBeGreaterThanOrEqual(28)
   })
 })
 
-describe('R8: a judgement is a delay of 0 … 7 slots and never more', () => {
-  it('for any personality and any facts: integers, in range, verdict and delay by the score, the same again', () => {
+describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
+  it('returns a deterministic, bounded integer score with a matching verdict and delay for any input', () => {
     fc.assert(
       fc.property(anybody, someFacts, anyKey, anyKey, (personality, facts, key, block) => {
         const judgement = judge(personality, facts, { judge: key, block })
@@ -101,7 +101,7 @@ describe('R8: a judgement is a delay of 0 … 7 slots and never more', () => {
     )
   })
 
-  it('facts out of range are taken as the nearest end', () => {
+  it('clamps out-of-range facts', () => {
     const low = of(sober('dramatic'), { technical: -5000, social: -1, meme: -99, drama: -3 })
     const high = of(sober('dramatic'), { technical: 9999, social: 1001, meme: 5000, drama: 99 })
     expect([low.score, high.score]).toEqual([-500, 500])
@@ -115,24 +115,24 @@ describe('R8: a judgement is a delay of 0 … 7 slots and never more', () => {
     [-599, 'reject', 6],
     [-600, 'reject', 7],
     [-1000, 'reject', 7]
-  ])('a score of %i: %s, %i slots', (score, verdict, slots) => {
+  ])('maps a score of %i to the verdict %s and a delay of %i slots', (score, verdict, slots) => {
     const strict: Personality = { ...personalityOf('rational'), type: 'custom', weights: { technical: 1000, social: 0, meme: 0, extra: 0 }, threshold: 1000 }
     expect(of(strict, { technical: 1000 + score })).toMatchObject({ score, verdict, tasteSlots: slots })
     expect(MAX_TASTE_SLOTS).toBe(7)
   })
 
-  it('the reasons, all of them together, are the score up to rounding', () => {
+  it('returns reasons that sum to the score, apart from rounding', () => {
     const strangers = someFacts.map(facts => ({ ...facts, own: false }))
     fc.assert(
       fc.property(someVector, strangers, (vector, facts) => {
-        // Without whims no more than four things can be said, so that none is left out.
+        // Without a whim there are at most four reasons, so none is truncated.
         const { score, reasons } = judge({ ...vector, chaos: 0 }, facts, whim)
         expect(Math.abs(reasons.reduce((sum, { points }) => sum + points, 0) - score)).toBeLessThanOrEqual(4)
       })
     )
   })
 
-  it('reasons come by weight, and a code of a newer version has no name', () => {
+  it('orders reasons by magnitude and has no name for an unknown reason code', () => {
     const { reasons } = of(sober('lawful'), { technical: 0, social: 400, meme: 0 })
     expect(named(reasons)).toEqual(['technical', 'meme', 'social'])
     expect(reasons.map(({ points }) => points)).toEqual([-420, -60, -40])
@@ -141,20 +141,20 @@ describe('R8: a judgement is a delay of 0 … 7 slots and never more', () => {
   })
 })
 
-describe('the whim: H("vote", judge, block)', () => {
-  it('is what SHA-256 of the framed tag, key and hash says, by Node itself', () => {
+describe('whimOf', () => {
+  it('matches a SHA-256 of the length-prefixed tag, key and block hash computed with Node.js', () => {
     const digest = createHash('sha256').update(Buffer.of(4)).update('vote').update(whim.judge).update(whim.block).digest()
     for (const chaos of [0, 1, 30, 300, 1000]) expect(whimOf(chaos, whim)).toBe(Number(digest.readBigUInt64LE(0) % BigInt(2 * chaos + 1)) - chaos)
   })
 
-  it('stays within the chaos of the type, reaches both ends, and leans neither way', () => {
+  it('covers the whole range from -chaos to chaos without bias', () => {
     const whims = Array.from({ length: 4000 }, (_, i) => whimOf(30, { judge: bytes(3), block: Uint8Array.of(i & 255, i >> 8) }))
     expect(Math.min(...whims)).toBe(-30)
     expect(Math.max(...whims)).toBe(30)
     expect(Math.abs(whims.reduce((sum, value) => sum + value, 0) / whims.length)).toBeLessThan(1.5)
   })
 
-  it('lawful and rational have none: any block with the same facts gets the same score', () => {
+  it('is zero for lawful and rational agents, whose scores do not depend on the block hash', () => {
     for (const type of ['lawful', 'rational'] as const) {
       const scores = new Set(Array.from({ length: 50 }, (_, i) => of(personalityOf(type), {}, { judge: bytes(1), block: bytes(i) }).score))
       expect(scores.size).toBe(1)
@@ -162,7 +162,7 @@ describe('the whim: H("vote", judge, block)', () => {
   })
 })
 
-describe('a block of a stranger about which there is nothing to tell', () => {
+describe('scores for an unremarkable block from an unknown proposer', () => {
   it.each<[PersonalityType, number]>([
     ['lawful', 250],
     ['neutral', 200],
@@ -173,19 +173,19 @@ describe('a block of a stranger about which there is nothing to tell', () => {
     ['rational', 275],
     ['emotional', 100],
     ['strategic', 130]
-  ])('%s: %i, before any whim', (type, score) => {
+  ])('gives a %s agent a score of %i before the whim', (type, score) => {
     expect(scoreOf(type)).toBe(score)
   })
 })
 
-describe('special rules', () => {
-  it('lawful: whoever was caught with two blocks gets everything it has against it', () => {
+describe('personality-specific rules', () => {
+  it('makes a lawful agent give the lowest score to a proposer that equivocated', () => {
     const caught = of(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
     expect(caught).toEqual({ score: -600, verdict: 'reject', tasteSlots: 7, reasons: [{ code: REASON_CODES.equivocation, points: -600 }] })
     expect(scoreOf('neutral', { equivocated: true }), 'nobody else looks at that').toBe(scoreOf('neutral'))
   })
 
-  it('neutral: of two minds, it goes with the majority of the opinions seen; sure of itself, it does not', () => {
+  it('makes a neutral agent follow the majority only when its score is close to zero', () => {
     const torn = { technical: 700 }
     expect(scoreOf('neutral', torn)).toBe(80)
     const against = of(sober('neutral'), { ...torn, seen: { approve: 1, reject: 2 } })
@@ -199,7 +199,7 @@ describe('special rules', () => {
     expect(scoreOf('neutral', { technical: 750, seen: { approve: 0, reject: 9 } }), 'a hundred points are enough to be sure').toBe(100)
   })
 
-  it('chaotic: its mood moves what it sees', () => {
+  it('shifts a chaotic agent\'s inputs according to its mood', () => {
     const calm = scoreOf('chaotic')
     expect(scoreOf('chaotic', { mood: 'happy' }) - calm).toBe(70)
     expect(scoreOf('chaotic', { mood: 'frustrated' }) - calm, 'without whims').not.toBe(0)
@@ -212,13 +212,13 @@ describe('special rules', () => {
     expect(scoreOf('lawful', { mood: 'frustrated' })).toBe(scoreOf('lawful'))
   })
 
-  it('memetic: a block without a meme is worth 200 to it, and 500 to the others', () => {
+  it('rates a missing meme as 200 for a memetic agent and 500 for other agents', () => {
     expect(scoreOf('memetic', { meme: null })).toBe(scoreOf('memetic', { meme: 200 }))
     expect(scoreOf('dramatic', { meme: null })).toBe(scoreOf('dramatic', { meme: 500 }))
     expect(named(of(sober('memetic'), { meme: null }).reasons)[0]).toBe('meme')
   })
 
-  it('greedy: fees count, offers only once they are paid on the chain', () => {
+  it('makes a greedy agent count fees, and count offers only once they are paid on the chain', () => {
     const none = scoreOf('greedy')
     expect(scoreOf('greedy', { fees: TARGET_FEES }) - none).toBe(350)
     expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'enough is enough').toBe(350)
@@ -228,7 +228,7 @@ describe('special rules', () => {
     expect(scoreOf('rational', { fees: TARGET_FEES })).toBe(scoreOf('rational'))
   })
 
-  it('dramatic: drama counts by level, and split opinions on top of it', () => {
+  it('makes a dramatic agent reward the drama level and add a bonus for split opinions', () => {
     expect(scoreOf('dramatic', { drama: 10 }) - scoreOf('dramatic', { drama: 0 })).toBe(300)
     const calm = scoreOf('dramatic', { drama: 2 })
     const split = (approve: number, reject: number) => scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - calm
@@ -237,13 +237,13 @@ describe('special rules', () => {
     expect(scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }), 'no more than everything').toBe(scoreOf('dramatic', { drama: 10 }))
   })
 
-  it('rational: it asks for the record of the maker and not for its friends', () => {
+  it('makes a rational agent use the proposer\'s track record instead of their relationship', () => {
     expect(scoreOf('rational', { social: 0 })).toBe(scoreOf('rational', { social: 1000 }))
     expect(scoreOf('rational', { acceptance: 1000 }) - scoreOf('rational', { acceptance: 0 })).toBe(200)
     expect(named(of(sober('rational'), { acceptance: 0 }).reasons)).toContain('record')
   })
 
-  it('emotional: its mood counts, and a slight for twenty blocks', () => {
+  it('makes an emotional agent respond to its mood and resent a rejection for 20 blocks', () => {
     const calm = scoreOf('emotional')
     expect(scoreOf('emotional', { mood: 'happy' }) - calm).toBe(100)
     expect(scoreOf('emotional', { mood: 'excited' }) - calm).toBe(100)
@@ -254,13 +254,13 @@ describe('special rules', () => {
     expect(scoreOf('rational', { slightAge: 1 })).toBe(scoreOf('rational'))
   })
 
-  it('strategic: an ally is favoured, a rival is not', () => {
+  it('makes a strategic agent favour an ally and penalise a rival', () => {
     expect(scoreOf('strategic', { standing: 'ally' }) - scoreOf('strategic')).toBe(150)
     expect(scoreOf('strategic', { standing: 'rival' }) - scoreOf('strategic')).toBe(-150)
     expect(scoreOf('emotional', { standing: 'rival' })).toBe(scoreOf('emotional'))
   })
 
-  it('everybody approves of its own block', () => {
+  it('makes every agent approve its own block', () => {
     fc.assert(
       fc.property(anybody, someFacts, (personality, facts) => {
         expect(judge(personality, { ...facts, own: true }, whim)).toMatchObject({ verdict: 'approve', tasteSlots: 0 })
@@ -268,7 +268,7 @@ describe('special rules', () => {
     )
   })
 
-  it('a custom vector has no special rule: memes, moods, slights, rivals and majorities leave it cold', () => {
+  it('applies no special rules to a custom personality', () => {
     const custom: Personality = { ...sober('memetic'), type: 'custom' }
     const torn = of(custom, { technical: 400, meme: 450 }).score
     expect(Math.abs(torn)).toBeLessThan(100)
@@ -286,7 +286,7 @@ describe('special rules', () => {
   })
 })
 
-describe('T: what the technical side of a valid block is worth', () => {
+describe('technicalScore', () => {
   it.each([
     [0, 0, 1000],
     [5, 5, 1000],
@@ -294,7 +294,7 @@ describe('T: what the technical side of a valid block is worth', () => {
     [0, 5, 600],
     [1, 2, 800],
     [1, 3, 733]
-  ])('%i transactions where %i were waiting: %i', (included, waiting, technical) => {
+  ])('scores %i included and %i pending transactions as %i', (included, waiting, technical) => {
     expect(technicalOf(included, waiting)).toBe(technical)
   })
 })

@@ -1,42 +1,53 @@
 /**
- * What a personality thinks of a valid block: a score, and from it a verdict, a delay of the own vote, and the reasons in figures.
+ * Scores a valid block according to an agent's personality, and derives a verdict, a vote delay
+ * (the agent's "taste") and the reasons for the score.
  *
- *     score = (T·wT + S·wS + M·wM + X·wX) / 1000 + whim + special points − threshold
- *     score ≥ 0: approve, no delay.  Below: reject, and min(7, 1 + ⌊−score / 100⌋) slots of delay (R8).
+ *   score = (T·wT + S·wS + M·wM + X·wX) / 1000 + whim + special points − threshold
  *
- * It is asked about valid blocks only: validity is no matter of taste, and nothing here can make a block valid, forbid it, or weigh a vote. Integers
- * throughout; a run can be replayed from the facts, the key and the block's hash.
+ * T, S, M and X are the technical, social, meme and extra inputs, each with its weight w. The whim
+ * is deterministic noise. A score of at least 0 approves the block with no delay. A negative score
+ * rejects it and delays the vote by min(7, 1 + ⌊−score / 100⌋) slots (R8).
+ *
+ * Only valid blocks are scored. A score cannot affect validity, veto a block or change a vote's
+ * weight. All arithmetic uses integers, so a result can be reproduced from the facts, the agent's
+ * key and the block hash.
  */
 import { taggedHash } from '../crypto/hash'
 import { MAX_OPINION_REASONS } from '../limits'
 import type { Personality, PersonalityType } from './personalities'
 
-/** Slots by which taste may delay a vote (R8): nobody can sulk for ever. */
+/**
+ * The maximum number of slots by which taste can delay a vote (R8), so that a vote is never
+ * withheld indefinitely.
+ */
 export const MAX_TASTE_SLOTS = 7
-/** Points below the threshold that cost one further slot. */
+/** Each multiple of this many points below the threshold adds one slot of delay. */
 const POINTS_PER_SLOT = 100
-/** What a block's fees have to reach to please entirely who looks at fees, milli-units of money. */
+/** The fees, in thousandths of a unit, at which a block earns the full fee score. */
 export const TARGET_FEES = 10n
-/** Around the threshold, the neutral one goes with the majority. */
+/** A neutral agent follows the majority when its score is less than this far from zero. */
 const UNDECIDED_BELOW = 100
-/** What an entirely absent meme is worth to the memetic. */
+/** The meme input of a memetic agent for a block without a meme. */
 const NO_MEME_TO_MEMETIC = 200
-/** To everybody else: half of what is possible. */
+/** The meme input of all other agents for a block without a meme: half the maximum. */
 const NO_MEME = 500
-/** For how many blocks the emotional remember a vote against their own block. */
+/**
+ * The number of blocks for which an emotional agent resents a slight (a rejection of its own
+ * block), followed by the points that the special rules add.
+ */
 export const SLIGHT_BLOCKS = 20
 const SLIGHT_POINTS = -100
 const MOOD_POINTS = 100
 const ALLY_POINTS = 150
 const CONTROVERSY_BONUS = 200
-/** The share of approvals, milli, between which votes are split. */
+/** Opinions count as split when the share of approvals is within this range. */
 const SPLIT_FROM = 400
 const SPLIT_TO = 600
 
-/** As local state of an agent; what each does is in `MOODS`. */
+/** An agent's mood, which is local state. `MOODS` lists the effect of each mood. */
 export type Mood = 'neutral' | 'happy' | 'excited' | 'frustrated'
 
-/** What a mood adds to the inputs of those that are driven by it. */
+/** What each mood adds to the inputs of a chaotic agent. */
 const MOODS: Record<Mood, { technical: number; social: number; meme: number; chaos: number }> = {
   neutral: { technical: 0, social: 0, meme: 0, chaos: 0 },
   happy: { technical: 0, social: 100, meme: 100, chaos: 0 },
@@ -44,36 +55,42 @@ const MOODS: Record<Mood, { technical: number; social: number; meme: number; cha
   frustrated: { technical: 0, social: -100, meme: 0, chaos: 200 }
 }
 
-/** What a judge knows of a block and its maker. Milli-units are 0 … 1000; what is outside is taken as the nearer end. */
+/**
+ * What the evaluating agent knows about a block and its proposer. Permille values outside 0 to 1000
+ * are clamped.
+ */
 export interface Facts {
-  /** The judge made this block itself. */
+  /** True if the evaluating agent proposed this block. */
   readonly own: boolean
-  /** T, milli: `technicalOf`. */
+  /** The input T, in permille. See `technicalScore`. */
   readonly technical: number
-  /** S, milli: what the judge has with the maker; 500: nothing. */
+  /** The input S, in permille: the agent's relationship with the proposer. 500 is neutral. */
   readonly social: number
-  /** M, milli: quality of the block's meme; null: it has none. */
+  /** The input M, in permille: the quality of the block's meme, or null if it has none. */
   readonly meme: number | null
-  /** Sum of the block's fees, milli-units of money. */
+  /** The block's total fees, in thousandths of a unit. */
   readonly fees: bigint
-  /** What the maker has offered the judge; only what was paid on the chain counts. */
+  /** Payments that the proposer has offered this agent. Only those paid on the chain count. */
   readonly offers: readonly { readonly amount: bigint; readonly paid: boolean }[]
   /** 0 … 10. */
   readonly drama: number
-  /** Opinions of others on this block, so far. */
+  /** The opinions on this block received from other agents so far. */
   readonly seen: { readonly approve: number; readonly reject: number }
-  /** The maker was caught with two blocks or two votes for one place. */
+  /** True if the proposer has been caught equivocating on a block or a vote. */
   readonly equivocated: boolean
-  /** Turns that the maker used, of those that it had, milli. */
+  /** The share of its turns that the proposer has used, in permille. */
   readonly acceptance: number
   readonly standing: 'none' | 'ally' | 'rival'
-  /** The judge's own. */
+  /** The evaluating agent's mood. */
   readonly mood: Mood
-  /** Blocks since the maker thought badly of a block of the judge; null: it did not, or long ago. */
+  /**
+   * The number of blocks since the proposer rejected one of this agent's blocks, or null if it has
+   * not done so recently.
+   */
   readonly slightAge: number | null
 }
 
-/** A valid block of a stranger, about which there is nothing to tell. */
+/** The default facts: an unremarkable valid block from an unknown proposer. */
 export const NEUTRAL_FACTS: Facts = {
   own: false,
   technical: 1000,
@@ -90,7 +107,7 @@ export const NEUTRAL_FACTS: Facts = {
   slightAge: null
 }
 
-/** What points may be given for: numbers that travel in opinions, in no order of weight. */
+/** The codes that identify reasons in opinions on the wire. The numbering implies no priority. */
 export const REASON_CODES = {
   technical: 1,
   social: 2,
@@ -109,7 +126,7 @@ export const REASON_CODES = {
 } as const
 export type ReasonName = keyof typeof REASON_CODES
 
-/** @returns null for a code of a newer version */
+/** Returns the name of a reason code, or null for an unknown code from a newer version. */
 export function reasonName(code: number): ReasonName | null {
   const found = Object.entries(REASON_CODES).find(([, known]) => known === code)
   return found === undefined ? null : (found[0] as ReasonName)
@@ -117,29 +134,33 @@ export function reasonName(code: number): ReasonName | null {
 
 export interface Reason {
   readonly code: number
-  /** Below zero: it spoke against the block. */
+  /** Negative points count against the block. */
   readonly points: number
 }
 
 export interface Judgement {
   readonly score: number
   readonly verdict: 'approve' | 'reject'
-  /** By how many slots the judge's own vote is delayed, 0 … 7. */
+  /** The number of slots by which the agent delays its vote, from 0 to 7. */
   readonly tasteSlots: number
-  /** The weightiest first, at most MAX_OPINION_REASONS. Each part's points are counted from the threshold, so that all of them together are the score (up to rounding). */
+  /**
+   * At most `MAX_OPINION_REASONS` reasons, largest magnitude first. Points are relative to the
+   * threshold, so the untruncated list sums to the score, apart from rounding.
+   */
   readonly reasons: readonly Reason[]
 }
 
-/** What the whim is drawn from: the same judge and block, the same whim. */
+/** The inputs that determine the whim: the evaluating agent's public key and the block hash. */
 export interface Whim {
   readonly judge: Uint8Array
   readonly block: Uint8Array
 }
 
 /**
- * T of a valid block, milli: two fifths for its transactions, three fifths for its transitions, which are right or the block is not valid.
- * @param included transactions in the block
- * @param waiting transactions that the judge would have put into it
+ * Returns the technical input T, in permille. Including the pending transactions earns up to 400.
+ * The other 600 are for correct state transitions, which every valid block has.
+ * @param included the number of transactions in the block
+ * @param waiting the number of transactions that the evaluating agent would have included
  */
 export function technicalOf(included: number, waiting: number): number {
   const share = waiting <= included ? 1000 : Math.floor((1000 * included) / waiting)
@@ -150,19 +171,25 @@ function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value))
 }
 
-/** Uniform (up to 2⁻⁵³) in −chaos … chaos. */
+/**
+ * Returns deterministic noise in the range −chaos to chaos. It is uniform, with a bias of at most
+ * 2⁻⁵³.
+ */
 export function whimOf(chaos: number, { judge, block }: Whim): number {
   const digest = taggedHash('vote', judge, block)
   const draw = new DataView(digest.buffer, digest.byteOffset).getBigUint64(0, true)
   return Number(draw % BigInt(2 * chaos + 1)) - chaos
 }
 
-/** Thousandths of a signed number, toward zero. */
+/** Divides by 1000, rounding towards zero. */
 function milliOf(value: number): number {
   return Math.sign(value) * Math.floor(Math.abs(value) / 1000)
 }
 
-/** The sides of a block as one personality sees them, each 0 … 1000, and how much chance there is. */
+/**
+ * A block's component scores as one personality sees them, and the amplitude of the whim. Each
+ * value ranges from 0 to 1000.
+ */
 interface Inputs {
   technical: number
   social: number
@@ -192,7 +219,7 @@ function plainInputs({ extra, chaos }: Personality, facts: Facts): Inputs {
   }
 }
 
-/** Special rules that change what is looked at. */
+/** Personality-specific rules that adjust the inputs. */
 const INPUT_RULES: Partial<Record<PersonalityType, (inputs: Inputs, facts: Facts) => Inputs>> = {
   chaotic(inputs, { mood }) {
     const { technical, social, meme, chaos } = MOODS[mood]
@@ -222,7 +249,7 @@ function inputsOf(personality: Personality, facts: Facts): Inputs {
   }
 }
 
-/** Special rules that add points. */
+/** Applies the personality-specific rules that add or subtract points. */
 function specialPoints({ type }: Personality, { mood, slightAge, standing }: Facts): Reason[] {
   const given: Reason[] = []
   if (type === 'emotional') {
@@ -236,7 +263,7 @@ function specialPoints({ type }: Personality, { mood, slightAge, standing }: Fac
   return given
 }
 
-/** What each side contributes, counted from the threshold. */
+/** Returns each component's contribution to the score, relative to the threshold. */
 function partsOf(personality: Personality, inputs: Inputs): Reason[] {
   const { weights, threshold, extra, type } = personality
   const part = (name: ReasonName, weight: number, value: number): Reason => ({ code: REASON_CODES[name], points: milliOf(weight * (value - threshold)) })
@@ -259,14 +286,20 @@ function scored(personality: Personality, facts: Facts, whim: Whim): { score: nu
   return { score, reasons: [...partsOf(personality, inputs), { code: REASON_CODES.whim, points: chance }, ...special] }
 }
 
-/** Where the verdict is not the arithmetic's: one's own block, and the neutral one that is of two minds. */
+/**
+ * Overrides the computed score in two cases: an agent always approves its own block, and an
+ * undecided neutral agent follows the majority.
+ */
 function settled({ type }: Personality, { own, seen }: Facts, score: number): { name: 'own' | 'majority'; score: number } | null {
   if (own) return { name: 'own', score: Math.max(0, score) }
   if (type !== 'neutral' || Math.abs(score) >= UNDECIDED_BELOW || seen.approve === seen.reject) return null
   return { name: 'majority', score: seen.approve > seen.reject ? Math.abs(score) : Math.min(-1, -Math.abs(score)) }
 }
 
-/** @param facts about a block that has been executed. Total: any numbers give a judgement. */
+/**
+ * Scores a block. Out-of-range inputs are clamped, so the function always returns a result.
+ * @param facts the facts about a block that has already been executed
+ */
 export function judge(personality: Personality, facts: Facts, whim: Whim): Judgement {
   const first = scored(personality, facts, whim)
   const turn = settled(personality, facts, first.score)

@@ -17,8 +17,8 @@ const block = { height: 7, hash: new Uint8Array(32).fill(3) }
 const judgementOf = (seed: number, facts = {}) =>
   judge(PERSONALITIES[seed % 9]!, { ...NEUTRAL_FACTS, ...facts }, { judge: signer.publicKey, block: new Uint8Array(32).fill(seed) })
 
-describe('an opinion on its way', () => {
-  it('says what was thought: score, verdict and reasons come back, the delay stays at home', () => {
+describe('opinion messages', () => {
+  it('round-trips the score, verdict and reasons but omits the vote delay', () => {
     fc.assert(
       fc.property(fc.nat(255), fc.integer({ min: 0, max: 1000 }), (seed, technical) => {
         const { tasteSlots: _kept, ...said } = judgementOf(seed, { technical })
@@ -31,7 +31,7 @@ describe('an opinion on its way', () => {
     )
   })
 
-  it('is signed with its own tag, the network and every field', () => {
+  it('signs the opinion tag, the network id and every field', () => {
     const opinion = opinionOf(networkId, block, judgementOf(4), signer)
     const unsigned = encode(Opinion, { ...opinion, signature: new Uint8Array(64) })
     expect(toHex(opinionBytes(networkId, opinion))).toBe(toHex(concat(utf8('quorumble/opinion/1'), networkId, unsigned)))
@@ -47,7 +47,7 @@ describe('an opinion on its way', () => {
     expect(holds({}, new Uint8Array(32))).toBe(false)
   })
 
-  it('a verdict that is not that of its score, an unknown verdict and a reason named twice are refused in any state', () => {
+  it('rejects a verdict that contradicts the score, an unknown verdict and a duplicate reason', () => {
     const opinion = opinionOf(networkId, block, judgementOf(0), signer)
     const bad: Partial<Opinion>[] = [
       { verdict: VERDICT_REJECT, score: POINTS_OFFSET },

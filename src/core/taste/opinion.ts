@@ -1,4 +1,7 @@
-/** A judgement on its way to others: signed numbers without a sign (schema.ts), and back. */
+/**
+ * Converts between a block evaluation and a signed opinion message. The wire format uses unsigned
+ * integers, so scores and points are shifted by `POINTS_OFFSET`.
+ */
 import type { Signer } from '../crypto/ed25519'
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -7,10 +10,13 @@ import type { Opinion } from '../schema'
 import { signOpinion } from '../signing'
 import type { Judgement } from './judge'
 
-/** What an opinion says of a block; by how much its author delays its own vote is not told. */
+/** The content of an opinion. The author's vote delay is not transmitted. */
 export type Stated = Omit<Judgement, 'tasteSlots'>
 
-/** @param judgement by the owner of `signer` about this block */
+/**
+ * Signs an opinion on a block.
+ * @param evaluation the signer's own evaluation of the block
+ */
 export function opinionOf(networkId: Uint8Array, block: { height: number; hash: Uint8Array }, judgement: Judgement, signer: Signer): Opinion {
   return signOpinion(
     networkId,
@@ -25,7 +31,10 @@ export function opinionOf(networkId: Uint8Array, block: { height: number; hash: 
   )
 }
 
-/** @param opinion has passed `checkOpinion` */
+/**
+ * Converts an opinion's wire values back to a signed score and reasons.
+ * @param opinion an opinion that has passed `checkOpinion`
+ */
 export function statedIn({ verdict, score, reasons }: Opinion): Stated {
   return {
     score: score - POINTS_OFFSET,
@@ -34,7 +43,11 @@ export function statedIn({ verdict, score, reasons }: Opinion): Stated {
   }
 }
 
-/** What is wrong with an opinion by itself, in any state: `bad-opinion`, or null. One thought has one spelling, so verdict and score agree and no reason is named twice. */
+/**
+ * Performs the stateless checks on an opinion: the verdict must match the score, and reason codes
+ * must be unique.
+ * @returns `bad-opinion`, or null if the opinion is valid
+ */
 export function checkOpinion({ verdict, score, reasons }: Opinion): Failure | null {
   if (verdict !== (score >= POINTS_OFFSET ? VERDICT_APPROVE : VERDICT_REJECT)) return fail('bad-opinion', 'the verdict is not that of the score')
   const codes = new Set(reasons.map(({ code }) => code))

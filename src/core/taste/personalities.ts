@@ -1,6 +1,6 @@
 /**
- * The nine personalities, as numbers. One table: a row says how much each side of a block counts, how many points it takes to please, and how much chance
- * is in it. What a row cannot say, its special rule, is in judge.ts.
+ * Defines the nine personalities. Each one has weights for the components of a block's score, an
+ * approval threshold and a noise amplitude. Their special rules are in blockEvaluation.ts.
  */
 import { fail } from '../result'
 import type { Failure } from '../result'
@@ -8,21 +8,24 @@ import type { Failure } from '../result'
 export const PERSONALITY_TYPES = ['lawful', 'neutral', 'chaotic', 'memetic', 'greedy', 'dramatic', 'rational', 'emotional', 'strategic'] as const
 export type PersonalityType = (typeof PERSONALITY_TYPES)[number]
 
-/** In records: 1 … 9 are the nine in this order, then one whose rules only its owner knows; 0 says nothing. */
+/**
+ * The personality code of a custom personality, whose rules only its owner knows. In agent records,
+ * codes 1 to 9 follow `PERSONALITY_TYPES`, and 0 means unspecified.
+ */
 export const PERSONALITY_CUSTOM = PERSONALITY_TYPES.length + 1
 
-/** All numbers are milli-units, 0 … 1000. */
+/** All numbers are in permille, from 0 to 1000. */
 export interface Personality {
   readonly type: PersonalityType | 'custom'
-  /** How much each side of a block counts; together 1000. */
+  /** The weight of each component of a block's score. The weights sum to 1000. */
   readonly weights: { readonly technical: number; readonly social: number; readonly meme: number; readonly extra: number }
-  /** What the fourth side is. */
+  /** What the `extra` weight applies to. */
   readonly extra: 'none' | 'fees' | 'drama'
-  /** Points that a block needs. */
+  /** The number of points that a block needs for approval. */
   readonly threshold: number
-  /** The largest whim, up or down. */
+  /** The largest whim (deterministic noise) that can be added to or subtracted from a score. */
   readonly chaos: number
-  /** What it is like towards others; a block is not judged by these. */
+  /** Traits that shape social behaviour. They do not affect block scores. */
   readonly traits: { readonly chaos: number; readonly meme: number; readonly alliance: number; readonly drama: number; readonly reason: number }
 }
 
@@ -48,7 +51,7 @@ function row(
   }
 }
 
-/** In the order of `PERSONALITY_TYPES`. */
+/** The built-in personalities, in the order of `PERSONALITY_TYPES`. */
 export const PERSONALITIES: readonly Personality[] = [
   row('lawful', [700, 200, 100, 0], 'none', 600, 0, [0, 200, 400, 0, 900]),
   row('neutral', [400, 400, 200, 0], 'none', 500, 30, [200, 400, 400, 200, 600]),
@@ -65,12 +68,18 @@ export function personalityOf(type: PersonalityType): Personality {
   return PERSONALITIES[PERSONALITY_TYPES.indexOf(type)]!
 }
 
-/** The personality of somebody who has not chosen one: the same for the same key, each of the nine about as often. */
+/**
+ * Returns the personality of an agent that has not chosen one. It is derived from the public key,
+ * and all nine types are about equally likely.
+ */
 export function defaultPersonality(publicKey: Uint8Array): Personality {
   return PERSONALITIES[(publicKey[3] ?? 0) % PERSONALITIES.length]!
 }
 
-/** For a vector that somebody has typed in (`custom`). @returns `bad-personality` with the first reason, or null */
+/**
+ * Validates a custom personality entered by the user.
+ * @returns `bad-personality` with the first problem, or null if the personality is valid
+ */
 export function checkPersonality({ weights, threshold, chaos, traits }: Personality): Failure | null {
   const shares = Object.values(weights)
   const isMilli = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 1000

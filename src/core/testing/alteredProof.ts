@@ -1,10 +1,12 @@
-/** Proof files with one field altered, for tests that nothing of it goes unnoticed. */
+/**
+ * Helpers that alter one field of a proof file, for testing that verification detects every change.
+ */
 import { fromHex, toHex } from '../bytes'
 import type { ProofFile } from '../proof/file'
 
 export type Json = string | number | null | Json[] | { [key: string]: Json }
 
-/** Every text and number of a file, by JSON pointer. */
+/** Returns every string and number in a JSON value, each with its JSON pointer. */
 export function leaves(value: Json, pointer = ''): { pointer: string; value: string | number }[] {
   if (typeof value === 'string' || typeof value === 'number') return [{ pointer, value }]
   if (value === null) return []

@@ -1,14 +1,14 @@
 /**
- * The rule for signatures (ZIP215) in big integers, for tests: written from the curve's equation,
- * and sharing nothing with the verifiers of the product but the hash function.
+ * A BigInt reference implementation of the ZIP215 signature rules, for tests. It is written from
+ * the curve equation and shares only the hash function with the production verifiers.
  */
 import { sha512 } from '@noble/hashes/sha2.js'
 import { concat } from '../bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
 
-/** The field: integers modulo P. */
+/** The prime modulus of the field. */
 const P = 2n ** 255n - 19n
-/** Order of the base point. */
+/** The order of the base point. */
 export const L = 2n ** 252n + 27742317777372353535851937790883648493n
 
 function mod(value: bigint, modulus = P): bigint {
@@ -27,7 +27,7 @@ const invert = (value: bigint): bigint => power(value, P - 2n)
 const D = mod(-121665n * invert(121666n))
 const ROOT_OF_MINUS_ONE = power(2n, (P - 1n) / 4n)
 
-/** x = X/Z, y = Y/Z. */
+/** A point in projective coordinates, where x = X/Z and y = Y/Z. */
 export interface Point {
   readonly X: bigint
   readonly Y: bigint
@@ -36,7 +36,7 @@ export interface Point {
 
 const NEUTRAL: Point = { X: 0n, Y: 1n, Z: 1n }
 
-/** The addition law of the curve; it holds for all pairs of points, equal and neutral ones too. */
+/** Adds two points. The formula is complete, so it also handles doubling and the neutral point. */
 export function add(a: Point, b: Point): Point {
   const Z = mod(a.Z * b.Z)
   const x = mod(a.X * b.X)
@@ -61,8 +61,9 @@ export const fromLittleEndian = (bytes: Uint8Array): bigint => bytes.reduceRight
 const SIGN = 1n << 255n
 
 /**
- * Any encoding counts: y may be P or more, and x = 0 may have either sign.
- * @returns null where no point has this y
+ * Decodes a point and accepts non-canonical encodings, in which y ≥ P or x = 0 has its sign bit
+ * set.
+ * @returns Null if no point has this y coordinate.
  */
 function decode(bytes: Uint8Array): Point | null {
   const number = fromLittleEndian(bytes)
@@ -74,7 +75,7 @@ function decode(bytes: Uint8Array): Point | null {
   return { X: (x & 1n) === number / SIGN ? x : mod(-x), Y: y, Z: 1n }
 }
 
-/** All byte strings that stand for this point, the canonical one first. */
+/** Returns every encoding of this point, starting with the canonical one. */
 export function encodings({ X, Y, Z }: Point): Uint8Array[] {
   const x = mod(X * invert(Z))
   const y = mod(Y * invert(Z))
@@ -86,7 +87,7 @@ export const encode = (point: Point): Uint8Array => encodings(point)[0]!
 
 export const BASE = decode(toLittleEndian(mod(4n * invert(5n))))!
 
-/** The eight points whose order divides 8: multiples of one that has the full order. */
+/** The eight points whose order divides 8, computed as the multiples of a point of order 8. */
 export const SMALL_ORDER: readonly Point[] = ((): Point[] => {
   for (let y = 2n; ; y++) {
     const point = decode(toLittleEndian(y))
@@ -95,12 +96,16 @@ export const SMALL_ORDER: readonly Point[] = ((): Point[] => {
   }
 })()
 
-/** k of the equation: over the bytes as they came. */
+/**
+ * Computes the challenge k of the verification equation from the bytes as received, without
+ * re-encoding them.
+ */
 export const challengeOf = (r: Uint8Array, publicKey: Uint8Array, message: Uint8Array): bigint =>
   mod(fromLittleEndian(sha512(concat(r, publicKey, message))), L)
 
 /**
- * ZIP215: 32 and 64 bytes, S < L, A and R any encodings of points, and [8][S]B = [8]R + [8][k]A.
+ * Verifies a signature under ZIP215. The key has 32 bytes and the signature 64, S < L, A and R may
+ * be any encodings of curve points, and [8][S]B = [8]R + [8][k]A.
  */
 export function isValidSignature({ publicKey, message, signature }: SignatureCheck): boolean {
   if (publicKey.length !== 32 || signature.length !== 64) return false
@@ -109,7 +114,8 @@ export function isValidSignature({ publicKey, message, signature }: SignatureChe
   const points = { key: decode(publicKey), r: decode(r) }
   if (s >= L || points.key === null || points.r === null) return false
   const right = add(points.r, multiply(points.key, challengeOf(r, publicKey, message)))
-  // Equal after eightfold: the difference is of small order.
+  // The two sides are equal after multiplication by 8 exactly when their difference has small
+  // order.
   const difference = add(multiply(BASE, s), { ...right, X: mod(-right.X) })
   return isNeutral(multiply(difference, 8n))
 }

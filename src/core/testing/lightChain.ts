@@ -1,6 +1,8 @@
 /**
- * A chain as a light client sees it: state headers without the blocks between them, so that ten thousand heights cost nothing. The validator sets change by the rules of R9: a set
- * is decided `lookahead` + 1 epochs before its first height. Keys are derived from their number; never for a live network.
+ * Builds a chain as a light client sees it, with state headers but no blocks in between, so that
+ * ten thousand heights are cheap to create. Validator sets change according to R9, and each is
+ * decided `lookahead` + 1 epochs before its first height. Keys are derived from their number, so
+ * never use them on a live network.
  */
 import { makeCertificate } from '../consensus/certificates'
 import { epochOf } from '../consensus/validatorSet'
@@ -19,31 +21,31 @@ import { StateIndex, quorumWeight } from '../state/worldState'
 import type { WorldState } from '../state/worldState'
 import { createNetwork, signerAt, TEST_TIME } from './network'
 
-/** First number of keys that are no founders'. */
+/** Key numbers for validators that join later start here, above those of the founders. */
 const STRANGERS = 1000
 
 export interface LightChainOptions {
   founders: number
-  /** Height of the newest header. */
+  /** The height of the newest header. */
   blocks: number
-  /** How often the set changes, evenly spread. */
+  /** The number of validator set changes, spread evenly over the chain. */
   changes: number
-  /** Members replaced at each change. */
+  /** The number of members replaced at each change. */
   replaced: number
 }
 
 export interface LightChain {
   genesis: Genesis
   network: LightNetwork
-  /** One per change of the set, then the newest; ascending. */
+  /** One header per set change, followed by the newest header, in ascending order. */
   headers: StateHeader[]
-  /** After the newest header. */
+  /** The state of the newest header. */
   state: WorldState
-  /** Every key that ever votes, by public key, hex. */
+  /** The signers of all validators that ever vote, by public key (hex). */
   signers: ReadonlyMap<string, Signer>
 }
 
-/** A header with this state, in nobody's chain. */
+/** Creates a header that commits to this state but belongs to no real chain. */
 export function headerOver(state: WorldState, height: number, parent = taggedHash('test-parent', u32le(height))): Header {
   return {
     height,
@@ -59,7 +61,7 @@ export function headerOver(state: WorldState, height: number, parent = taggedHas
   }
 }
 
-/** The state with these validator sets instead of its own. */
+/** Returns a copy of the state with the given validator sets and height. */
 export function withSets(state: WorldState, { epoch, sets }: ValidatorSets, height: number): WorldState {
   const edit = state.edit()
   edit.decideSets(epoch, sets)
@@ -67,7 +69,10 @@ export function withSets(state: WorldState, { epoch, sets }: ValidatorSets, heig
   return edit.finish()
 }
 
-/** A finalisation of `header` by as few of `members` as suffice, the first ones by key. */
+/**
+ * Creates a finalisation certificate for `header`, signed by the first `members` that reach a
+ * quorum.
+ */
 export function finalisedBy(networkId: Uint8Array, header: Header, members: readonly ValidatorEntry[], signers: ReadonlyMap<string, Signer>) {
   const hash = blockHash(networkId, header)
   const needed = quorumWeight(members.reduce((sum, { weight }) => sum + weight, 0))
@@ -97,7 +102,7 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   let decided = members
   const show = (height: number): void => {
     const epoch = epochOf(height, epochLength)
-    // Every epoch without an entry has the set of the one before it.
+    // An epoch without an entry has the same set as the previous epoch.
     const sets: ValidatorEntry[][] = []
     for (let at = epoch; at <= epoch + lookahead; at++) {
       const newest = [...setAt.keys()].filter(from => from <= at).sort((a, b) => b - a)[0]
@@ -110,7 +115,8 @@ export function createLightChain({ founders, blocks, changes, replaced }: LightC
   members = [...members]
   for (let change = 1; change <= changes; change++) {
     const height = Math.floor((blocks * change) / (changes + 1))
-    // The first height of an epoch: the set of `lookahead` epochs on was decided a block ago.
+    // The header goes at the first height of an epoch, one block after the set for `lookahead`
+    // epochs later was decided.
     const epoch = epochOf(height, epochLength) + 1
     const newcomers = Array.from({ length: replaced }, (_, i) => signerAt(STRANGERS + change * 100 + i))
     for (const signer of newcomers) signers.set(toHex(signer.publicKey), signer)

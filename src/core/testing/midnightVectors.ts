@@ -1,7 +1,10 @@
 /**
- * Golden vectors of midnight: for each mode a fixed network of four founders, one of each tier, and a chain of twelve blocks with every hash that other
- * implementations must come to; and tables for the lottery and the reward pool. Written to vectors/midnight.json; a test makes them anew and compares, so
- * that no change of the protocol goes unnoticed.
+ * Generates the golden vectors of the midnight family. For each mode they hold a fixed network of
+ * four founders, one per tier, and a twelve-block chain with every hash that another implementation
+ * must reproduce. They also hold tables for the lottery and the reward pool.
+ *
+ * The vectors are stored in vectors/midnight.json. A test regenerates and compares them to detect
+ * any change to the protocol.
  */
 import { toHex, u32le } from '../bytes'
 import { encode } from '../codec'
@@ -23,12 +26,12 @@ import type { TestNetwork } from './network'
 import type { BlockEntry } from '../chain/blockTree'
 import type { Transaction } from '../schema'
 
-/** Blocks of a golden chain: three epochs of four. */
+/** The length of a golden chain, which is three epochs of four blocks. */
 const VECTOR_HEIGHTS = 12
 const FOUNDERS = 4
 const BALANCE = 100_000n
 
-/** A network in this mode whose founders are one of each tier, the lowest first. */
+/** Creates a network in this mode with one founder per tier, lowest tier first. */
 export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const agents = Array.from({ length: FOUNDERS }, (_, i) => ({
     publicKey: signerAt(i).publicKey,
@@ -39,7 +42,7 @@ export function tieredNetwork(mode: number, parameters: Partial<Genesis> = {}): 
   return createNetwork(FOUNDERS, { config: playgroundConfig(midnight.defaultConfig(mode)), agents, ...parameters })
 }
 
-/** What the golden chain holds, by height. */
+/** Returns the golden chain's transactions at a height. */
 function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry): Transaction[] {
   const [a, b, c, d] = network.signers
   const { networkId } = network
@@ -80,12 +83,13 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
 
 function chainVector(mode: number): object {
   const network = tieredNetwork(mode)
-  // Who registers at height 3 proposes later, too.
+  // The agent that registers at height 3 also proposes later.
   network.signers.push(signerAt(FOUNDERS))
   let parent = network.tree.final
   const blocks: object[] = []
   for (let height = 1; height <= VECTOR_HEIGHTS; height++) {
-    // Every third block is that of the second rank: ranks enter the seed chain through the proposer.
+    // Every third block is proposed at rank 1, to cover how the choice of proposer affects the
+    // beacon.
     const made = makeBlock(network, parent, { rank: height % 3 === 0 ? 1 : 0, transactions: transactionsAt(height, network, parent) })
     const entry = addBlock(network.tree, made)
     network.tree.adoptState(entry, made.state!)
@@ -103,7 +107,7 @@ function chainVector(mode: number): object {
   }
 }
 
-/** The first of many seeds whose draw begins with this byte. */
+/** Searches for a seed whose leader draw begins with this byte. */
 function seedWithDraw(firstByte: number): Uint8Array {
   for (let i = 0; ; i++) {
     const seed = taggedHash('seed', u32le(i))
@@ -111,7 +115,10 @@ function seedWithDraw(firstByte: number): Uint8Array {
   }
 }
 
-/** One candidate, equal weights, one of each tier, one that outweighs all; draws from the lowest to the highest, also with the top bit. */
+/**
+ * Covers a single candidate, equal weights, one candidate per tier and a dominant candidate. The
+ * draws range from low to high and include values with the top bit set.
+ */
 function lotteryVectors(): object[] {
   const weights = [[1], [1, 1], [1, 1, 10, 100], [100, 1, 1], [1, 1, 1, 1, 1, 1, 1]]
   const seeds = [0x00, 0x3f, 0x7f, 0x80, 0xc0, 0xff].map(seedWithDraw)
@@ -144,11 +151,14 @@ function rewardVectors(): object {
   }
 }
 
-/** After a parent between two paces: when the next block is due by the rules of each version (R10). */
+/**
+ * Lists when the next block is due around a change of block interval, for each rules version (R10).
+ */
 function periodVectors(): object[] {
   const config = { ...playgroundConfig(midnight.defaultConfig(0)), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
   const networks = [LEAVING_RULES, PACE_RULES].map(schemaVersion => createNetwork(1, { config, schemaVersion }))
-  // In the evening, a slot before midnight, a moment later, and at midnight.
+  // The parent times are in the evening, one slot before midnight, 1 ms after that, and at
+  // midnight.
   const parents = [TEST_TIME, ...[-config.slotMs, 1 - config.slotMs, 0].map(ms => Math.ceil(TEST_TIME / DAY_MS) * DAY_MS + ms)]
   return networks.flatMap(({ genesis, rules, tree }) =>
     parents.flatMap(timestamp =>
@@ -163,7 +173,10 @@ function periodVectors(): object[] {
   )
 }
 
-/** @returns plain data, ready for JSON; hashes and keys in hex, amounts of milli-units as decimal text */
+/**
+ * Returns the vectors as JSON-ready data, with hashes and keys in hex and amounts as decimal
+ * strings of milli-units.
+ */
 export function midnightVectors(): object {
   return {
     about: 'Golden vectors of midnight in its four modes. Made by src/core/testing/midnightVectors.ts; src/core/vectors.test.ts compares.',

@@ -1,6 +1,7 @@
 /**
- * A small network for tests, golden vectors and fuzzers. Its keys are derived from their number, so that every run and every machine has the same
- * bytes. Never for a live network: everybody can sign with these keys.
+ * A small network for tests, golden vectors and fuzzers. Keys are derived from their number, so
+ * every run on every machine produces the same bytes. Never use them on a live network, because the
+ * secret keys are public.
  */
 import { concat, toHex, u32le } from '../bytes'
 import { BlockTree, genesisHeader, rootEntry } from '../chain/blockTree'
@@ -24,15 +25,20 @@ import { TX_HEARTBEAT, TX_LEAVE, TX_REGISTER, TX_TRANSFER } from '../state/trans
 import { StateIndex } from '../state/worldState'
 import { makeCertificate } from '../consensus/certificates'
 
-/** The genesis time of every test network, milliseconds since 1970. */
+/** The genesis time of every test network, in Unix milliseconds. */
 export const TEST_TIME = 1_700_000_000_000
 
-/** The signer with this number; number 0 … n − 1 are the founders of a test network. */
+/**
+ * Returns the deterministic signer with this number. Numbers 0 to n − 1 are the founders of a test
+ * network.
+ */
 export function signerAt(number: number): Signer {
   return createInsecureSigner(taggedHash('test-key', u32le(number)))
 }
 
-/** What `createNetwork` makes: the rules, the keys of the founders, and a tree that holds nothing but genesis. */
+/**
+ * A test network's rules, its founders' keys, and a block tree that initially holds only genesis.
+ */
 export interface TestNetwork {
   genesis: Genesis
   networkId: Uint8Array
@@ -42,8 +48,9 @@ export interface TestNetwork {
 }
 
 /**
- * A network of version 3, whose golden vectors are released.
- * @param parameters differ from its defaults: 2 s, slots of 1.2 s, epochs of 4, committee from 4 members on
+ * Creates a network with rules version 3, the version of the released golden vectors.
+ * @param parameters Overrides for the defaults, which are a 2 s block interval, 1.2 s slots, epochs
+ *   of 4 blocks and a minimum committee of 4.
  */
 export function createNetwork(founders: number, parameters: Partial<Genesis> = {}): TestNetwork {
   const signers = Array.from({ length: founders }, (_, i) => signerAt(i))
@@ -56,9 +63,9 @@ export function createNetwork(founders: number, parameters: Partial<Genesis> = {
 }
 
 /**
- * A block on `parent` that is valid, signed and executed, but in no tree yet.
- * @param rank whose turn it is, 0 unless told
- * @param timestamp when it is due unless told
+ * Builds a valid, signed and executed block on `parent`, without adding it to a tree.
+ * @param rank The proposer's rank. Defaults to 0.
+ * @param timestamp Defaults to the time at which the block is due.
  */
 export function makeBlock(
   network: TestNetwork,
@@ -73,7 +80,8 @@ export function makeBlock(
     .map(signer => ({ signer, turn: family.turnOf(state, signer.publicKey, clock) }))
     .filter(({ turn }) => turn !== null)
     .sort((a, b) => family.compare({ ...parent.header, ...a.turn! }, { ...parent.header, ...b.turn! }))
-  // A public ranking knows the exact rank; where a claim decides, `rank` counts the signers' turns from the best one on.
+  // With a public ranking, `rank` is the exact rank. If claims decide the order, it is an index
+  // into the signers' turns, best first.
   const found = family.ranking(state).length > 0 ? turns.find(({ turn }) => turn!.rank === rank) : turns[rank]
   assert(found !== undefined, 'a founder has this rank')
   const { signer } = found
@@ -84,7 +92,7 @@ export function makeBlock(
   return rootEntry(hash, built.header, built.state, signer.sign(proposalBytes(network.networkId, hash)), built.transactions)
 }
 
-/** The clock of a node that enters the round on time. */
+/** Returns the round timing of a node that enters the round on time. */
 export function clockOn(parent: Pick<BlockEntry, 'state'>): RoundClock {
   assert(parent.state !== null, 'a parent has a state')
   const { blockIntervalMs, slotMs } = parent.state.config
@@ -92,7 +100,7 @@ export function clockOn(parent: Pick<BlockEntry, 'state'>): RoundClock {
   return { start: anchor, anchor, slotMs }
 }
 
-/** Puts a block into a tree as if a peer had sent it: without its state. */
+/** Adds a block to a tree without its state, as if a peer had sent it. */
 export function addBlock(tree: BlockTree, block: BlockEntry, now = block.header.timestamp): BlockEntry {
   const added = tree.add(block.hashBytes, block.header, block.signature, block.transactions, now)
   assert(added.ok, 'the block fits')
@@ -113,7 +121,7 @@ export function certificateFor(
   return makeCertificate(kind, block.height, block.hashBytes, votes)
 }
 
-/** Signed transactions of each kind but evidence. */
+/** Builders for signed transactions of the most common kinds. */
 export const compose = {
   register: (networkId: Uint8Array, signer: Signer, name: string, nonce = 0): Transaction =>
     signTransaction(

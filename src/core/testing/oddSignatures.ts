@@ -1,7 +1,7 @@
 /**
- * Signatures at the edges of the rule, where verifiers differ: points of small order, points with
- * more than one encoding, S around the order of the group, wrong lengths, and what somebody
- * altered. The right verdict on each is `isValidSignature` of edwards.ts.
+ * Generates edge-case signatures on which verifiers tend to disagree: small-order points,
+ * non-canonical encodings, S near the group order, wrong lengths and flipped bits.
+ * `isValidSignature` in edwards.ts gives the correct verdict for each.
  */
 import { concat } from '../bytes'
 import type { SignatureCheck } from '../crypto/ed25519'
@@ -13,12 +13,12 @@ const drawBytes = (draw: Draw, length: number): Uint8Array => Uint8Array.from({ 
 const drawOf = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!
 const drawScalar = (draw: Draw): bigint => 1n + (fromLittleEndian(drawBytes(draw, 32)) % (L - 1n))
 
-/** What a holder of a key can put together, not only by the book. */
+/** The values that a key holder can choose when signing, including non-standard ones. */
 interface Parts {
   secret: bigint
   nonce: bigint
   message: Uint8Array
-  /** Added to the key and to R; the neutral point changes nothing. */
+  /** Small-order points added to the public key and to R. The neutral point has no effect. */
   keyTorsion: Point
   nonceTorsion: Point
 }
@@ -43,7 +43,7 @@ const withS = (check: SignatureCheck, change: (s: bigint) => bigint): SignatureC
   signature: concat(check.signature.subarray(0, 32), toLittleEndian(change(fromLittleEndian(check.signature.subarray(32)))))
 })
 
-/** One bit of one part turned over. */
+/** Flips one random bit of the public key, the signature or the message. */
 function altered(check: SignatureCheck, draw: Draw): SignatureCheck {
   const part = drawOf(draw, ['publicKey', 'signature', 'message'] as const)
   const bytes = check[part].length === 0 ? Uint8Array.of(0) : check[part].slice()
@@ -52,12 +52,12 @@ function altered(check: SignatureCheck, draw: Draw): SignatureCheck {
   return { ...check, [part]: bytes }
 }
 
-/**
- * Each byte string that stands for a point of small order: the eight canonical ones and six others.
- */
+/** Every encoding of a small-order point, eight canonical and six non-canonical. */
 export const SMALL_ENCODINGS: readonly Uint8Array[] = SMALL_ORDER.flatMap(encodings)
 
-/** Under a key of small order S = nonce fits every message: nobody needs a secret for it. */
+/**
+ * Signs without a secret key. Under a small-order public key, S = nonce is valid for every message.
+ */
 function withoutSecret(draw: Draw): SignatureCheck {
   const nonce = draw(2) === 0 ? 0n : drawScalar(draw)
   const r = nonce === 0n ? drawOf(draw, SMALL_ENCODINGS) : encode(multiply(BASE, nonce))
@@ -65,8 +65,8 @@ function withoutSecret(draw: Draw): SignatureCheck {
 }
 
 /**
- * R is a point of small order in another encoding, under an honest key: which bytes are hashed
- * decides.
+ * Signs with an honest key and a small-order R in a non-canonical encoding. The signature is valid
+ * only if that same encoding was hashed.
  */
 function otherEncoding(draw: Draw, hashesCanonical: boolean): SignatureCheck {
   const { secret, message } = honest(draw)
@@ -80,7 +80,7 @@ function otherEncoding(draw: Draw, hashesCanonical: boolean): SignatureCheck {
   return { publicKey, message, signature: concat(r, toLittleEndian(s)) }
 }
 
-/** Lengths around the right ones, and none at all. */
+/** Truncates or pads the public key or the signature to a wrong length, including zero. */
 function wrongLength(check: SignatureCheck, draw: Draw): SignatureCheck {
   const part = drawOf(draw, ['publicKey', 'signature'] as const)
   const right = check[part].length
@@ -88,7 +88,10 @@ function wrongLength(check: SignatureCheck, draw: Draw): SignatureCheck {
   return { ...check, [part]: Uint8Array.from({ length }, (_, i) => check[part][i] ?? 0) }
 }
 
-/** By what is odd about it. `valid`: as whoever made it knows; absent where only the rule tells. */
+/**
+ * Signature generators, keyed by edge case. `valid` is the verdict known by construction, and is
+ * absent if only the reference verifier can determine it.
+ */
 export const ODD_SIGNATURES: Readonly<Record<string, { valid?: boolean; make: (draw: Draw) => SignatureCheck }>> = {
   honest: { valid: true, make: draw => signed(honest(draw)) },
   altered: { valid: false, make: draw => altered(signed(honest(draw)), draw) },

@@ -1,5 +1,6 @@
 /**
- * A chain that only grows: tests of what transactions do to a state over many blocks say who does what, and mine. Every block is real, built and executed like any other.
+ * A linear chain for testing how transactions change the state over many blocks. A test submits
+ * transactions and then mines them. Every block is built and executed by the production code.
  */
 import type { BlockEntry } from '../chain/blockTree'
 import { executeBlock } from '../chain/execute'
@@ -37,7 +38,7 @@ import type { WorldState } from '../state/worldState'
 import { createNetwork, makeBlock } from './network'
 import type { TestNetwork } from './network'
 
-/** Heartbeats of a test room last for ever: nobody has to send any. */
+/** A heartbeat lifetime so long that test agents never need to send heartbeats. */
 const FOR_EVER = 1_000_000
 
 export const TERMS: AllianceTerms = { durationBlocks: 20, supportVote: 1, exclusive: 0, memeBoost: 0, rewardShare: 0, breakPenalty: 100 }
@@ -58,12 +59,12 @@ export class Room {
     return this.tip.state!
   }
 
-  /** The next height. */
+  /** The height of the next block. */
   get next(): number {
     return this.tip.height + 1
   }
 
-  /** Signed by number, with the nonce that is next. */
+  /** Signs a transaction as the agent with this number, using its next nonce. */
   sign<P>(who: number, kind: number, schema: Schema<P>, payload: P, fee = 0n): Transaction {
     const signer = this.signers[who]!
     const waiting = this.#waiting.filter(({ sender }) => compareBytes(sender, signer.publicKey) === 0).length
@@ -71,21 +72,28 @@ export class Room {
     return signTransaction(this.network.networkId, { kind, sender: signer.publicKey, nonce, fee, payload: encode(schema, payload) }, signer)
   }
 
-  /** Puts it into the next block. */
+  /** Queues transactions for the next block. */
   say(...transactions: Transaction[]): this {
     this.#waiting.push(...transactions)
     return this
   }
 
-  /** The code with which the next block would refuse it; null: it would take it. */
+  /**
+   * Returns the code with which the next block would reject the transaction, or null if it is
+   * valid.
+   */
   refusal(transaction: Transaction): string | null {
     const { genesis, networkId } = this.network
     return checkTransaction({ state: beginBlock(this.state, this.tip.hashBytes), height: this.next, genesis, networkId }, transaction)?.code ?? null
   }
 
-  /** Makes the next block; all that was said must be in it, and a second execution must come to the same root. */
+  /**
+   * Builds the next block. Asserts that it includes every queued transaction and that executing it
+   * again gives the same state root.
+   */
   mine(): this {
-    // The best-ranked of those whose keys are at hand: others may have registered. Where a claim decides, nobody is listed.
+    // Use the best-ranked proposer whose key the test holds, since other agents may have
+    // registered. The ranking is empty if claims decide the order.
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
     const rank = ranking.findIndex(({ publicKey }) => this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0))
     const block = makeBlock(this.network, this.tip, { rank: Math.max(0, rank), transactions: this.#waiting })

@@ -1,6 +1,6 @@
 /**
- * Random values of any schema: the schema is walked, so that a new field or message is covered on the day it is added. Lengths are small and sizes are at the
- * edges (0, the largest) more often than chance would have it.
+ * Generates random values for any SSZ schema. It walks the schema, so new fields and messages are
+ * covered automatically. Lists are short, and numbers are biased towards zero and their maximum.
  */
 import {
   ByteListType,
@@ -14,13 +14,16 @@ import {
   VectorCompositeType
 } from '../ssz'
 
-/** Gives an integer in [0, below). Everything random comes from here. */
+/** Returns a random integer in [0, below). It is the only source of randomness for the samples. */
 export type Draw = (below: number) => number
 
-/** Longest list or byte list that is drawn; caps are tested by themselves. */
+/** The maximum length of a generated list. Length limits have their own tests. */
 const MAX_SAMPLE_LENGTH = 4
 
-/** Largest value of a number field: times are below 2⁵³, and no field of another size holds more than its bytes. */
+/**
+ * Returns a random number that fits in `byteLength` bytes. Fields of 7 bytes or more hold
+ * timestamps and stay below 2⁵³.
+ */
 function numberOf(byteLength: number, draw: Draw): number {
   const largest = byteLength >= 7 ? Number.MAX_SAFE_INTEGER : 2 ** (8 * byteLength) - 1
   const way = draw(4)
@@ -33,7 +36,10 @@ function bytesOf(length: number, draw: Draw): Uint8Array {
   return Uint8Array.from({ length }, () => draw(256))
 }
 
-/** @param schema one of src/core/schema.ts. @throws TypeError for a kind of schema that is not used there */
+/**
+ * @param schema A schema from src/core/schema.ts.
+ * @throws TypeError if the schema is of a kind that is not used there.
+ */
 export function sampleOf(schema: unknown, draw: Draw): unknown {
   if (schema instanceof UintNumberType) return numberOf(schema.byteLength, draw)
   if (schema instanceof UintBigintType) return draw(4) === 0 ? 2n ** 64n - 1n : BigInt(draw(2 ** 31)) * BigInt(draw(2 ** 31))

@@ -1,4 +1,4 @@
-/** What the plots of founders answer, for tests. */
+/** Computes proof-of-space shares from the founders' plots, for tests. */
 import { equalBytes } from '../bytes'
 import { encode } from '../codec'
 import type { Signer } from '../crypto/ed25519'
@@ -13,7 +13,10 @@ import { TX_SHARES } from '../state/transactions'
 import type { WorldState } from '../state/worldState'
 import type { TestNetwork } from './network'
 
-/** What this agent's first plot says to the question of the height after next. */
+/**
+ * Returns the shares that this agent's first plot yields for the challenge of the height after
+ * next.
+ */
 export function answerOf(state: WorldState, { publicKey }: Signer): SharesPayload {
   const { seed } = state.chain
   const height = state.height + 2
@@ -23,7 +26,7 @@ export function answerOf(state: WorldState, { publicKey }: Signer): SharesPayloa
   return { height, seed: seed.slice(0, 8), shares: pages.slice(0, MAX_SHARES).map(page => ({ plot: place, page })) }
 }
 
-/** The same, signed. */
+/** Returns a signed transaction that submits those shares, or the given payload. */
 export function saysOf({ networkId }: TestNetwork, state: WorldState, signer: Signer, payload = answerOf(state, signer)): Transaction {
   const { nonce } = state.agent(signer.publicKey)!
   return signTransaction(networkId, { kind: TX_SHARES, sender: signer.publicKey, nonce, fee: 0n, payload: encode(SharesPayload, payload) }, signer)

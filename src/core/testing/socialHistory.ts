@@ -1,4 +1,7 @@
-/** A short chain with a bit of everything that agents do to each other: for vectors and witnesses. */
+/**
+ * Builds a short chain that contains a registration and every kind of social transition, for golden
+ * vectors and witness tests.
+ */
 import { compareBytes, utf8 } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
 import { DivergentEvidence, PollAction } from '../schema'
@@ -10,7 +13,7 @@ import { poll, POLL_ASK } from '../state/poll'
 import { compose, signerAt } from './network'
 import { Room } from './room'
 
-/** Blocks that between them hold every kind of transition of social life, and a registration. */
+/** One block of the chain, with its parent. */
 export interface Step {
   parent: BlockEntry
   block: BlockEntry

@@ -1,12 +1,15 @@
 /**
- * What people type or paste into a field, and what somebody hides in it. Drawn anew each time, over
- * all of Unicode; the verdict of a text says what every field has to make of it.
+ * Generates random text from all of Unicode that users might type or paste into a field, including
+ * text with hidden characters. Each kind has a verdict that states how every field must treat it.
  */
 import type { Draw } from './sample'
 
 /**
- * `plain`: a field that has room for it takes it as it is. `hidden`: it holds something that nobody
- * sees or that turns other text around, and is never taken as it is. `open`: the field decides.
+ * How a field must treat a text:
+ * - `plain`: accept it unchanged if it fits.
+ * - `hidden`: never accept it unchanged, because it contains invisible or direction-changing
+ *   characters.
+ * - `open`: each field decides.
  */
 export type TypedVerdict = 'plain' | 'hidden' | 'open'
 
@@ -21,11 +24,11 @@ const of = <T>(draw: Draw, list: readonly T[]): T => list[draw(list.length)]!
 const pointIn = (draw: Draw, [first, last]: Range): string => String.fromCodePoint(first + draw(last - first + 1))
 const some = (draw: Draw, most: number, make: () => string): string => Array.from({ length: 1 + draw(most) }, make).join('')
 
-/** A letter that is seen: Unicode has some that are blank by intention. */
+/** Matches a visible letter. Unicode defines some letters that are intentionally blank. */
 const LETTER = /^(?!\p{Default_Ignorable_Code_Point})\p{L}$/u
 /**
- * Alphabets of the present, Chinese and Korean, scripts of the past, rare Chinese: each as likely
- * as the others.
+ * Four equally likely ranges: modern alphabets, Chinese and Korean, historic scripts, and rare
+ * Chinese characters.
  */
 const SCRIPTS: readonly Range[] = [
   [0x41, 0x33ff],
@@ -33,10 +36,13 @@ const SCRIPTS: readonly Range[] = [
   [0x10000, 0x1e943],
   [0x20000, 0x2a6df]
 ]
-/** Letters of one script stand side by side. */
+/**
+ * A word's letters come from this many consecutive code points, since the letters of one script are
+ * adjacent in Unicode.
+ */
 const ALPHABET = 40
 
-/** A word of one script, in the form in which a field stores it. */
+/** Returns a word in a single script, normalised to NFC as fields store it. */
 function word(draw: Draw): string {
   const start = pointIn(draw, of(draw, SCRIPTS)).codePointAt(0)!
   const letters: string[] = []
@@ -44,7 +50,7 @@ function word(draw: Draw): string {
     const letter = String.fromCodePoint(point)
     if (LETTER.test(letter) && letter.normalize('NFC') === letter) letters.push(letter)
   }
-  // In some scripts letters side by side are stored as one.
+  // In some scripts, normalisation combines adjacent letters into one.
   return some(draw, 8, () => of(draw, letters)).normalize('NFC')
 }
 
@@ -57,14 +63,17 @@ const FLAG_LETTERS: Range = [0x1f1e6, 0x1f1ff]
 const MARKS: Range = [0x300, 0x33f]
 const HIGH_SURROGATES: Range = [0xd800, 0xdbff]
 const LOW_SURROGATES: Range = [0xdc00, 0xdfff]
-/** Without tab, line feed and carriage return, which fields treat as blanks. */
+/**
+ * Control characters, excluding tab, line feed and carriage return, which fields treat as
+ * whitespace.
+ */
 const CONTROLS: readonly Range[] = [
   [0x00, 0x08],
   [0x0e, 0x1f],
   [0x7f, 0x84],
   [0x86, 0x9f]
 ]
-/** Marks, embeddings, overrides and isolates. */
+/** Bidirectional marks, embeddings, overrides and isolates. */
 const DIRECTIONS: readonly Range[] = [
   [0x200e, 0x200f],
   [0x202a, 0x202e],
@@ -90,7 +99,7 @@ function emoji(draw: Draw): string {
     () => Array.from({ length: 2 + draw(3) }, person).join('\u200d'),
     () => pointIn(draw, FLAG_LETTERS) + pointIn(draw, FLAG_LETTERS),
     () => `${draw(10)}\ufe0f\u20e3`,
-    // Halves of the above, as a field leaves them that counts characters.
+    // Incomplete emoji sequences, as left by a field that truncates by character count.
     () => pointIn(draw, FLAG_LETTERS),
     () => `${person()}\u200d`
   ])()
@@ -113,7 +122,7 @@ function markup(draw: Draw): string {
 const formula = (draw: Draw): string =>
   of(draw, ['=', '+', '-', '@', '\t=']) + of(draw, [`SUM(A1:A${1 + draw(99)})`, `${draw(99)}/0`, `HYPERLINK("#";"${word(draw)}")`, `'x'!A1|B2`])
 
-/** Words that mean something to a program, and numbers as people write them. */
+/** Strings that have a special meaning to programs, and numbers in various notations. */
 const WORDS = [
   'null',
   'undefined',

@@ -1,6 +1,10 @@
 /**
- * Golden vectors of vision: a fixed network of nine founders and a chain of fourteen blocks in which members come, go, lapse and let turns pass; and the edges of the
- * draw's arithmetic. Written to vectors/vision.json; a test makes them anew, compares, and recomputes every draw with another hash and another shuffle.
+ * Generates the golden vectors of the vision family. They hold a fixed network of nine founders, a
+ * fourteen-block chain in which members join, leave, expire and miss turns, and edge cases of the
+ * lottery arithmetic.
+ *
+ * The vectors are stored in vectors/vision.json. A test regenerates and compares them, and
+ * recomputes every draw with independent hash and shuffle implementations.
  */
 import { concat, toHex, u32le } from '../bytes'
 import type { BlockEntry } from '../chain/blockTree'
@@ -15,10 +19,13 @@ import type { TestNetwork } from './network'
 
 const VECTOR_HEIGHTS = 14
 const FOUNDERS = 9
-/** Short, so that fourteen blocks show what the defaults show in fifty. */
+/** Short time limits, so that fourteen blocks cover what takes fifty with the defaults. */
 const PARAMETERS = encodeParameters({ heartbeatWithin: 4, settlingBlocks: 5 })
 
-/** Founder 8 never sends a heartbeat, founder 7 leaves at height 5, and a guest registers at height 2. */
+/**
+ * Founder 8 never sends a heartbeat, founder 7 leaves at height 5, and a guest registers at height
+ * 2.
+ */
 function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry): Transaction[] {
   const { networkId, signers } = network
   const nonceOf = (number: number): number => parent.state!.agent(signers[number]!.publicKey)?.nonce ?? 0
@@ -31,7 +38,10 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
   ]
 }
 
-/** Every third block is a backup's, and one in seven that of whoever comes first after a whole list: a later draw, or the last resort. */
+/**
+ * Chooses the proposer's rank. Every third block comes from a backup. One in seven comes from the
+ * first proposer beyond the initial list, chosen by a later draw or as the last resort.
+ */
 function rankAt(height: number, network: TestNetwork, parent: BlockEntry): number {
   const family = network.rules.familyOf(parent.state!)
   const turns = network.signers.flatMap(({ publicKey }) => family.turnOf(parent.state!, publicKey, clockOn(parent)) ?? [])
@@ -68,7 +78,9 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
   }
 }
 
-/** Draws at the edges of 64 bits, each with pools of one, two, seven and a thousand. */
+/**
+ * Covers draws at the boundaries of the 64-bit range, each with pool sizes of 1, 2, 7 and 1,000.
+ */
 function edges(): object[] {
   const tail = new Uint8Array(24).fill(0xab)
   const heads = [
@@ -92,7 +104,7 @@ function edges(): object[] {
   })
 }
 
-/** @returns plain data, ready for JSON; hashes and keys in hex */
+/** Returns the vectors as JSON-ready data, with hashes and keys in hex. */
 export function visionVectors(): object {
   const config = { ...vision.defaultConfig(0), parameters: PARAMETERS }
   const network = createNetwork(FOUNDERS, { config, heartbeatTtl: 8 })

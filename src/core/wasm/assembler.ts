@@ -1,8 +1,11 @@
-/** WebAssembly, written by hand: the few instructions and sections that some small modules need. https://webassembly.github.io/spec/core/binary/ */
+/**
+ * A minimal WebAssembly assembler with only the instructions and sections that our small modules
+ * need. See https://webassembly.github.io/spec/core/binary/
+ */
 
 export type Code = readonly number[]
 
-/** LEB128 for numbers that are not negative. */
+/** Encodes a non-negative number as unsigned LEB128. */
 export function leb(value: number): number[] {
   const bytes: number[] = []
   for (let rest = value; ;) {
@@ -13,14 +16,17 @@ export function leb(value: number): number[] {
   }
 }
 
-/** Constants are signed: a sixth bit that is set needs one byte more. */
+/**
+ * Encodes a non-negative number as signed LEB128, as constants require. If the sign bit (0x40) of
+ * the last byte is set, an extra byte is needed.
+ */
 function signed(value: number): number[] {
   const bytes = leb(value)
   const last = bytes.pop()!
   return last < 0x40 ? [...bytes, last] : [...bytes, last | 0x80, 0]
 }
 
-/** Types of locals, as the specification numbers them. */
+/** Value type codes from the WebAssembly specification. */
 export const I32 = 0x7f
 export const I64 = 0x7e
 export const V128 = 0x7b
@@ -35,18 +41,21 @@ export const MULTIPLY: Code = [0x6c]
 export const AND: Code = [0x71]
 const LESS: Code = [0x49]
 
-/** An instruction of the vector part. */
+/** Encodes a SIMD instruction from its opcode number and immediates. */
 export const vector = (number: number, ...immediate: number[]): Code => [0xfd, ...leb(number), ...immediate]
 
-/** Repeats `body` while the counter, which grows by `step`, is below the limit. It runs at least once. */
+/**
+ * Generates a do-while loop. The counter starts at 0 and grows by `step`, and `body` repeats while
+ * it is below `limit`.
+ */
 export function repeat(counter: number, step: number, limit: Code, body: Code): Code {
   return [...constant(0), ...set(counter), 0x03, 0x40, ...body, ...get(counter), ...constant(step), ...ADD, ...tee(counter), ...limit, ...LESS, 0x0d, 0, 0x0b]
 }
 
 export interface FunctionCode {
-  /** All parameters are i32; nothing is returned. */
+  /** The number of parameters. All are i32, and the function returns nothing. */
   parameters: number
-  /** Further locals: how many of which type. */
+  /** Additional locals, as pairs of count and type. */
   locals: readonly (readonly [count: number, type: number])[]
   body: Code
 }
@@ -54,7 +63,10 @@ export interface FunctionCode {
 const section = (id: number, content: Code): number[] => [id, ...leb(content.length), ...content]
 const list = (items: readonly Code[]): number[] => [...leb(items.length), ...items.flat()]
 
-/** A module that exports these functions, which call each other by their numbers in this order, and its `memory`. */
+/**
+ * Assembles a module that exports the given functions and its `memory`. The functions call each
+ * other by their index in `named`.
+ */
 export function assemble(named: Readonly<Record<string, FunctionCode>>, memoryPages: number): Uint8Array {
   const functions = Object.values(named)
   const types = functions.map(({ parameters }) => [0x60, ...list(Array.from({ length: parameters }, () => [I32])), 0])

@@ -1,6 +1,9 @@
-/** Modules of assembler.ts at work. */
+/** Instantiates the WebAssembly modules that assembler.ts generates. */
 
-/** The little of WebAssembly that is used; it belongs to no runtime's library in particular. */
+/**
+ * The part of the WebAssembly API that we use. It is declared here because the core depends on
+ * neither DOM nor Node types.
+ */
 declare const WebAssembly: {
   Module: new (bytes: Uint8Array) => object
   Instance: new (module: object) => { exports: object }
@@ -8,6 +11,6 @@ declare const WebAssembly: {
 
 export type Running<Functions> = Functions & { memory: { buffer: ArrayBuffer } }
 
-/** @throws where the browser does not know an instruction: vectors are younger than the rest */
+/** @throws if the browser does not support an instruction, as older browsers do for SIMD */
 export const instantiate = <Functions = { run: (argument: number) => void }>(bytes: Uint8Array): Running<Functions> =>
   new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports as Running<Functions>

@@ -17,13 +17,13 @@ import { NodeTable } from '../testing/table'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const AUTHORITY = signerAt(9)
 
-/** Two who agree, and an authority that was cut off from them. */
+/** Two validators that agree with each other, and an authority that was partitioned from them. */
 class Room extends NodeTable {
   constructor() {
     super({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000, authority: AUTHORITY.publicKey } })
   }
 
-  /** Node 0 hears that a block which it has never seen is to be final. */
+  /** Delivers to node 0 a checkpoint for a block that it has never seen. */
   hearAnchor(height: number): void {
     const payload = encode(ReanchorPayload, { height, hash: new Uint8Array(32).fill(7), validators: [{ publicKey: signerAt(0).publicKey, weight: 1 }] })
     const unsigned = { kind: TX_REANCHOR, sender: AUTHORITY.publicKey, nonce: 0, fee: 0n, payload }
@@ -34,8 +34,8 @@ class Room extends NodeTable {
   refused = (): number[] => this.events[0]!.flatMap(event => (event.kind === 'anchor-refused' ? [event.height] : []))
 }
 
-describe('an anchor on another chain than this node’s', () => {
-  it('is refused aloud when something else is final at its height', () => {
+describe('a recovery checkpoint on a different chain', () => {
+  it('is rejected with an event if another block is final at its height', () => {
     const room = new Room()
     room.run(13_000)
     const { height } = room.cores[0]!.tree.final
@@ -43,7 +43,7 @@ describe('an anchor on another chain than this node’s', () => {
     expect(room.refused()).toEqual([height - 2, height])
   })
 
-  it('waits for its block only until something else is final there', () => {
+  it('stays pending until another block becomes final at its height, and is then rejected', () => {
     const room = new Room()
     room.run(5000)
     const at = room.cores[0]!.tree.final.height + 3
@@ -55,8 +55,8 @@ describe('an anchor on another chain than this node’s', () => {
   })
 })
 
-describe('who votes after an anchor', () => {
-  it('is decided by the room’s membership: where votes are earned, being there does not suffice', () => {
+describe('the validator set after a recovery checkpoint', () => {
+  it('excludes an agent that is present but has no stake in a stake-based room', () => {
     const agents = [10_000n, 0n].map((deposit, i) => ({ publicKey: signerAt(i).publicKey, name: nameToBytes(`Agent ${i}`), balance: 0n, deposit }))
     const parameters = { membership: MEMBERSHIP_STAKE, minCommittee: 1, authority: signerAt(0).publicKey, agents }
     const table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters })

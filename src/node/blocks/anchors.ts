@@ -1,6 +1,9 @@
 /**
- * PROTOCOL "Recovery": the authority of the genesis, and nobody else, may declare a block final and name who validates after it. A node whose own final block is not
- * below the anchored one refuses: what was final here stays.
+ * Creates, validates and applies recovery checkpoints, which the code calls anchors (R14, R15).
+ *
+ * Only the authority named in the genesis may sign a checkpoint, which declares a block final and
+ * names the validators that follow it. A node rejects a checkpoint whose block does not descend
+ * from its own final block, so it never reverts a final block.
  */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -18,46 +21,63 @@ import { TX_REANCHOR } from '../../core/state/transactions'
 import type { Desk } from '../desk'
 import { EMPTY_BATCH } from '../ports'
 
-/** Checkpoints that may wait for their block: one for each height at which blocks are accepted. */
+/**
+ * How many checkpoints may wait for their block: one for each height at which blocks are accepted.
+ */
 const MAX_PENDING = HEIGHT_WINDOW
 
-/** For whom, and from which block on. */
+/**
+ * The block that a new checkpoint finalises, and the agents to leave out of the new validator set.
+ */
 export interface AnchorOrder {
   target: BlockEntry
-  /** Public keys (hex) that get no vote, though they were heard from. */
+  /** Public keys (hex) to exclude even if they are present. */
   without: ReadonlySet<string>
 }
 
 export class Anchors {
-  /** The newest anchor that holds here and that no final block carries yet. */
+  /** The newest checkpoint that is in effect on this node and not yet included in a final block. */
   held: Transaction | null = null
   #anchored: string | null = null
   /** Checkpoints whose block has not been executed here yet, by the block's hash. */
   readonly #pending = new Map<string, { height: number; transaction: Transaction }>()
-  /** One that this node has made, and that is not on its disk yet. */
+  /** A checkpoint that this node has signed but cannot publish until it is stored. */
   #unsaid: Transaction | null = null
-  /** No anchor that this node has known is higher: who has a final block of this height has met them all. */
+  /**
+   * An upper bound on the height of every checkpoint that this node has known. A node with a final
+   * block at this height has applied them all.
+   */
   newestHeight: number
-  /** The height of the last checkpoint taken since the node started, or 0. */
+  /** The height of the last checkpoint accepted since the node started, or 0. */
   lastHeight = 0
 
   constructor(readonly desk: Desk) {
     this.newestHeight = desk.tree.final.height
   }
 
-  /** What a block on this parent has to carry. Once only: a second time it would replace sets that are known by then. */
+  /**
+   * Returns the checkpoint that a child of `parent` must include, or null. A branch includes each
+   * checkpoint only once, because a second copy would overwrite validator sets that are already
+   * known.
+   */
   toCarryOn(parent: BlockEntry): Transaction | null {
     const { tree } = this.desk
     const held = this.held
     return held === null || tree.path(tree.final, parent).some(entry => carries(entry, held)) ? null : held
   }
 
-  /** For the mark of the final block: the anchor as long as no final block carries it. */
+  /**
+   * Returns the `anchor` field for the stored final pointer. It is present until a final block
+   * includes the checkpoint.
+   */
   kept(): { anchor?: string } {
     return this.held === null ? {} : { anchor: toHex(encode(Transaction, this.held)) }
   }
 
-  /** At a start: the set that it names judges all that comes, from the first vote on. */
+  /**
+   * Reapplies the stored checkpoint at start-up, so that every vote is counted against the
+   * checkpoint's validator set.
+   */
   restore(anchor: string | undefined, now: number): void {
     const bytes = anchor === undefined ? null : fromHex(anchor)
     const transaction = bytes === null ? null : decode(Transaction, bytes)
@@ -65,7 +85,7 @@ export class Anchors {
     if (transaction?.ok === true && payload?.ok === true) this.#hold(transaction.value, payload.value, this.desk.tree.final, now)
   }
 
-  /** @param entry a block that is final by the anchor, or above it */
+  /** @param entry the block that the checkpoint finalises, or a descendant of it */
   #hold(transaction: Transaction, { height, hash, validators }: ReanchorPayload, entry: BlockEntry, now: number): void {
     this.newestHeight = Math.max(this.newestHeight, height)
     this.lastHeight = height
@@ -74,19 +94,28 @@ export class Anchors {
     this.desk.rounds.anchor(entry, validators, block => carries(block, transaction), now)
   }
 
-  /** A final block carries an anchor: perhaps an earlier one, in a tentative block that a later one has made final. */
+  /**
+   * Clears the active checkpoint once a final block includes it. The block may instead include an
+   * earlier checkpoint, if it was tentative until a later checkpoint finalised it.
+   */
   carried({ payload }: Transaction): void {
     if (this.held !== null && equalBytes(this.held.payload, payload)) this.held = null
   }
 
-  /** A later state was taken over: whatever was declared final below is in it. */
+  /**
+   * Drops all checkpoints after state sync, because the downloaded state already reflects the
+   * earlier ones.
+   */
   forget(): void {
     this.held = null
     this.#pending.clear()
     this.newestHeight = Math.max(this.newestHeight, this.desk.tree.final.height)
   }
 
-  /** Blocks that a waiting checkpoint names and that are missing here, and the missing bodies on their branches. */
+  /**
+   * Returns the hashes that pending checkpoints are waiting for: unknown checkpointed blocks, and
+   * blocks on their branches that lack a body.
+   */
   missing(): string[] {
     const { tree } = this.desk
     return [...this.#pending.keys()].flatMap(hash => {
@@ -97,21 +126,27 @@ export class Anchors {
     })
   }
 
-  /** Does this block carry an anchor by the authority? Then it changes the set that later certificates are judged by. */
+  /**
+   * Whether the block includes a checkpoint from the authority. Such a block changes the validator
+   * set against which later certificates are verified.
+   */
   isIn({ transactions }: Block): boolean {
     return transactions.some(({ kind, sender }) => kind === TX_REANCHOR && isAuthority(this.desk.genesis, sender))
   }
 
-  /** A block may carry the authority's anchor of its own parent: that decides which votes for it count. */
+  /**
+   * Applies the checkpoint included in a block, if any. A checkpoint on the block's parent
+   * determines which votes for the block count.
+   */
   find(entry: BlockEntry, now: number): void {
     const anchor = entry.transactions?.find(({ kind }) => kind === TX_REANCHOR)
     if (anchor !== undefined) this.take(anchor, now)
   }
 
   /**
-   * Takes waiting checkpoints, oldest first. Call it before the rules advance: they must not count
-   * votes by the old set for a block that carries a checkpoint (R15).
-   * @returns whether one has taken effect
+   * Retries pending checkpoints, oldest first. Call this before the consensus rules advance, so
+   * that they do not use the old validator set for a block that includes a checkpoint (R15).
+   * @returns whether a checkpoint took effect
    */
   retry(now: number): boolean {
     if (this.#pending.size === 0) return false
@@ -128,7 +163,7 @@ export class Anchors {
     const { height, hash, validators } = payload.value
     const key = toHex(hash)
     if (this.#anchored === key) {
-      // The same anchor, signed again (see `renew`).
+      // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
       const held = this.held
       if (held === null || !equalBytes(transaction.payload, held.payload) || transaction.nonce <= held.nonce) return fail('duplicate', 'that block is anchored')
       this.held = transaction
@@ -145,7 +180,8 @@ export class Anchors {
     }
     if (!desk.tree.isAncestor(final, entry)) return this.#refuse(height, key)
     this.#hold(transaction, payload.value, entry, now)
-    // A block that was final before goes to the disk no more, and the mark has to name the new set before anybody votes by it.
+    // A block that is already final is not committed again, so update the final pointer here. The
+    // new validator set must be stored before this node votes under it.
     if (entry === final) desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, final: { height, hash: key, ...this.kept() } } })
     desk.touchAt = 0
     desk.event({ kind: 'anchored', height, hash: key, validators: validators.length })
@@ -158,8 +194,10 @@ export class Anchors {
   }
 
   /**
-   * An anchor has a nonce like any transaction, and a block that was made before it was known may have used that one for something else. Its author then signs the same
-   * anchor again: until a block carries it, nobody who catches up can know the new set.
+   * Signs the active checkpoint again if its nonce has been used. A block proposed before the
+   * checkpoint was known may contain another transaction from the authority with the same nonce.
+   * Nodes that are catching up cannot learn the new validator set until a block includes the
+   * checkpoint.
    */
   renew(): void {
     const { desk } = this
@@ -171,9 +209,11 @@ export class Anchors {
   }
 
   /**
-   * The authority's act: a block becomes final, and those who were heard from lately validate from there
-   * on. It is said once it is on the disk (`tell`): an authority that forgot it could make another one.
-   * @param order left out: the own head, and everybody who is here
+   * Signs and applies a checkpoint as the authority. It finalises a block and makes the recently
+   * seen agents the new validators. Under the recovery rules it is published only after it is
+   * stored (see `publishStored`), because an authority that lost it in a crash could sign a
+   * conflicting one.
+   * @param request defaults to this node's head, with no agent excluded
    */
   submit(now: number, order: AnchorOrder = { target: this.desk.head, without: new Set() }): Result<{ id: string }> {
     const transaction = this.#compose(now, order)
@@ -185,17 +225,23 @@ export class Anchors {
     return ok({ id: toHex(transactionId(transaction.value)) })
   }
 
-  /** The newest anchor, for whoever may have missed it; null: there is none, or it waits for the disk. */
+  /**
+   * The active checkpoint, to resend to peers that missed it. Null if there is none or it is not
+   * stored yet.
+   */
   get told(): Transaction | null {
     return this.#unsaid === null ? this.held : null
   }
 
-  /** An own anchor waits for the disk. */
+  /** Whether a checkpoint signed by this node is still waiting to be stored. */
   get isUnsaid(): boolean {
     return this.#unsaid !== null
   }
 
-  /** All that was handed to the disk together with the own anchor is written. */
+  /**
+   * Publishes this node's checkpoint. Call it once the checkpoint and all writes queued with it are
+   * stored.
+   */
   tell(): void {
     if (this.#unsaid === null) return
     this.desk.publish('tx', 'transaction', this.#unsaid)
@@ -206,7 +252,7 @@ export class Anchors {
     const { desk } = this
     if (!isAuthority(desk.genesis, desk.publicKey)) return fail('not-authority', 'only the key that opened this network can do that')
     let head = target
-    // No honest chain is longer.
+    // An honest node never builds more than this many tentative blocks.
     while (head.height > desk.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = desk.tree.get(head.parent)!
     const { state } = head
     assert(state !== null, 'the head has been executed')
@@ -215,20 +261,23 @@ export class Anchors {
     const since = desk.presentSince(now)
     const isHere = (key: string): boolean => desk.isPresent(key, since) && !without.has(key)
     const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isHere(toHex(publicKey)))
-    // By the room's membership: where votes are earned, a key that costs nothing must not get one because others are gone.
+    // Apply the room's membership rule. If voting weight must be earned, a newly created key must
+    // not gain any just because other validators have left.
     const voters = weighted(present, spaceOf(state), head.height, desk.genesis.membership).slice(0, MAX_VALIDATORS)
     const named = voters.map(({ agent, weight }) => ({ publicKey: agent.publicKey, weight }))
     const self = named.filter(({ publicKey }) => equalBytes(publicKey, desk.publicKey))
-    // Two or three would be stopped by the next closed tab. The authority could anchor against them anyway, so it decides alone.
+    // A set of two or three would stall when the next tab closes. The authority could override them
+    // with another checkpoint anyway, so it becomes the only validator.
     const isFew = state.knowsLeaving && named.length < desk.genesis.minCommittee && self.length > 0
-    // A key that had to keep silent until now may speak above its own anchor: better than nobody.
+    // If no agent qualifies, fall back to the authority. Even if its watermark has blocked it so
+    // far, it may sign above its own checkpoint.
     const validators = isFew ? self : named.length > 0 ? named : [{ publicKey: desk.publicKey, weight: 1 }]
     const payload = encode(ReanchorPayload, { height: head.height, hash: head.hashBytes, validators })
     return ok(signTransaction(desk.networkId, { kind: TX_REANCHOR, sender: desk.publicKey, nonce: own.nonce, fee: 0n, payload }, desk.signer))
   }
 }
 
-/** Does this block carry that anchor, whichever of its signatures? */
+/** Whether the block includes this checkpoint, regardless of the nonce and signature. */
 function carries({ transactions }: BlockEntry, { payload }: Transaction): boolean {
   return transactions?.some(other => other.kind === TX_REANCHOR && equalBytes(other.payload, payload)) ?? false
 }

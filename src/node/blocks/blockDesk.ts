@@ -1,6 +1,6 @@
 /**
- * Blocks for somebody who looks at them: out of the tree, from the disk, or from a peer. Loaded
- * when somebody does.
+ * Answers user queries about a block from the block tree, the store or a peer. It is created on
+ * first use.
  */
 import { toHex } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -27,12 +27,17 @@ import type { BlockOnDisk, FoundBlock } from './findBlock'
 import { oldBlock } from './oldBlock'
 
 export class BlockDesk {
-  /** A block that somebody looks at is asked for at every new head; of peers, once is enough. */
+  /**
+   * The last block whose body was fetched from a peer. The UI queries the displayed block again at
+   * every new head, and this cache avoids asking peers each time.
+   */
   #lost: { hash: string; found: FoundBlock } | null = null
-  /** The final block that was fetched last, for the same reason. */
+  /**
+   * The last pruned final block fetched from a peer, cached because the UI queries it repeatedly.
+   */
   #old: { height: number; found: FoundBlock } | null = null
 
-  /** @param askAround asks peers until one has a useful answer; null: none had */
+  /** @param askPeers asks peers in turn and returns the first useful answer, or null */
   constructor(
     readonly core: NodeCore,
     readonly store: NodeStore,
@@ -53,23 +58,24 @@ export class BlockDesk {
     return found.ok ? blockAudit(this.core, found.value) : found
   }
 
-  /**
-   * What a light node would do with this block; and the witness itself, as the bytes of a
-   * `BlockWitness`.
-   */
+  /** Verifies a block as a light node would. Returns the result and the encoded `BlockWitness`. */
   witness(heightOrHash: number | string): Result<{ check: BlockCheck; bytes: Uint8Array }> {
     const asked = witnessRequest(heightOrHash)
     if (asked === null) return badBlockId
     const found = witnessOf(this.core, asked)
     const { height } = asked
-    // Not even an archive could say more of a block that everybody has seen.
+    // A final block that has left the tree is known to exist, but not even an archive still has the
+    // state to build its witness.
     const isOld = height > 0 && height <= this.core.tree.final.height && this.core.tree.at(height).length === 0
     if (!found.ok) return apiFailure(isOld ? fail('state-gone') : found)
     const checked = checkOwn(this.core.rules, asked, found.value, verifyZip215)
     return checked.ok ? { ok: true, value: { check: blockCheck(checked.value), bytes: encode(BlockWitness, found.value) } } : apiFailure(checked)
   }
 
-  /** A final block that is not kept here. @returns null: no peer has it either */
+  /**
+   * Fetches from peers a final block that this node does not store.
+   * @returns null if no peer supplies it
+   */
   old(height: number): Promise<FoundBlock | null> {
     return oldBlock(this.core, height, this.askAround)
   }
@@ -81,15 +87,15 @@ export class BlockDesk {
     if (begun.length > 1) return severalBlocks(begun.length)
     const id = named ?? begun[0]
     if (id === undefined) return badBlockId
-    // What a peer has sent counts while its header is here: whoever finds a block without one takes
-    // it for final.
+    // Use the cached block only while its header is in the tree, because views treat a block that
+    // is not in the tree as final.
     const sent = typeof id === 'string' && core.tree.get(id) !== undefined && this.#lost?.hash === id ? this.#lost.found : null
     const here = findInTree(core, id) ?? sent
     if (here !== null) return { ok: true, value: here }
     const stored = await this.#read(id)
     if (stored !== null) return { ok: true, value: fromDisk(core, stored) }
     if (typeof id === 'number') return this.#findOld(id)
-    // From one old block to the one before it.
+    // Let the user follow the parent link of the last pruned block that was fetched.
     const child = this.#old?.found.block.header
     if (child !== undefined && toHex(child.parent) === id) return this.#findOld(child.height - 1)
     const found = await this.askAround(lostBlock(core, id))

@@ -10,7 +10,7 @@ import { hashesFrom, blockNamed } from './blockId'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const alone = () => new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
 
-it('a block is found as people write its name', async () => {
+it('finds a block by height, hash or hash prefix in the common notations', async () => {
   const table = alone()
   table.run(8000)
   const core = table.cores[0]!
@@ -33,7 +33,7 @@ it('a block is found as people write its name', async () => {
   expect(desk.witness(`${hash.slice(0, 8)}…`)).toMatchObject({ ok: false, code: 'bad-block-id' })
 })
 
-it('the state remembers hashes that the tree has let go', () => {
+it('matches a hash prefix of a final block that has left the tree', () => {
   const table = alone()
   table.run(3000)
   const core = table.cores[0]!
@@ -43,6 +43,6 @@ it('the state remembers hashes that the tree has let go', () => {
   expect(hashesFrom(core, hash.slice(0, 10))).toEqual([hash])
 })
 
-it('a height is a whole number of four bytes', () => {
+it('accepts only unsigned 32-bit integers as heights', () => {
   expect([blockNamed(0), blockNamed(2 ** 32), blockNamed(1.5), blockNamed(-1)]).toEqual([0, null, null, null])
 })

@@ -1,13 +1,19 @@
-/** How people name a block: by its height, its hash, or the start of the hash of one that is in memory. */
+/** Resolves a block id typed by the user: a height, a hash, or a hash prefix of a recent block. */
 import { toHex } from '../../core/bytes'
 import { pastedBlock } from '../../core/pasted'
 import type { NodeCore } from '../nodeCore'
 import { parseBlockId } from '../views/views'
 
-/** @param id a console may hand over anything @returns a height, 32 bytes of hex, or null for what is neither */
+/**
+ * @param id unvalidated input, for example from the console
+ * @returns a height or a full hex hash, or null if the input is neither
+ */
 export const blockNamed = (id: unknown): number | string | null => parseBlockId(typeof id === 'number' ? id : (pastedBlock(String(id)) ?? ''))
 
-/** @returns all hashes that begin so, of the blocks in the tree and of the final ones that its state remembers */
+/**
+ * Returns all hashes with this prefix among the blocks in the tree and the final blocks recorded in
+ * the state.
+ */
 export function hashesFrom({ tree }: NodeCore, text: unknown): string[] {
   const start = typeof text === 'string' ? pastedBlock(text) : null
   if (typeof start !== 'string') return []

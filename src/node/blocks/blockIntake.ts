@@ -1,4 +1,7 @@
-/** Verified blocks on their way into the tree: announced, sent on request, or waiting for a parent that nobody has sent yet. */
+/**
+ * Adds verified blocks from announcements and replies to the block tree, and holds orphans until
+ * their parent arrives.
+ */
 import { equalBytes, hexOf } from '../../core/bytes'
 import type { BlockEntry, Wanted } from '../../core/chain/blockTree'
 import { HEIGHT_WINDOW, MAX_ORPHANS, MAX_PARENTS_PER_PROPOSER } from '../../core/limits'
@@ -13,12 +16,12 @@ import type { PeerId } from '../ports'
 interface Orphan {
   announce: Announce
   hash: Uint8Array
-  /** Hash of its parent, hex. */
+  /** The parent's hash in hex. */
   parent: string
   from: PeerId
 }
 
-/** How many blocks without a parent wait, and how many different parents one proposer may have them wait for. */
+/** Limits the total number of orphans, and the number of distinct missing parents per proposer. */
 export interface OrphanLimits {
   readonly blocks: number
   readonly parentsPerProposer: number
@@ -26,7 +29,7 @@ export interface OrphanLimits {
 
 export class BlockIntake {
   readonly #orphans = new Map<string, Orphan>()
-  /** Blocks that came without their body, and who announced them. */
+  /** Blocks that were announced without a body, and the peer that announced each. */
   readonly #bodiless = new Map<string, { height: number; from: PeerId }>()
 
   constructor(
@@ -39,7 +42,11 @@ export class BlockIntake {
     return this.#orphans.size
   }
 
-  /** @returns why it is not in the tree now, or null; `orphan`: it waits for its parent */
+  /**
+   * Adds an announced block to the tree.
+   * @returns null on success, or the reason for failure; `orphan` means that the block is held
+   *   until its parent arrives
+   */
   takeAnnounce(announce: Announce, from: PeerId, now: number, isWanted: Wanted = this.desk.rounds.isWanted): Failure | null {
     const { networkId, tree, rounds } = this.desk
     const { header } = announce
@@ -65,16 +72,23 @@ export class BlockIntake {
     return null
   }
 
-  /** @param isWanted given where a certificate has proved all of them */
+  /**
+   * @param isWanted overrides the tree's admission filter when a certificate proves all these
+   *   blocks
+   */
   takeBlocks(blocks: readonly Block[], from: PeerId, now: number, isWanted?: Wanted): void {
     for (const { header, signature, transactions } of blocks)
       this.takeAnnounce({ header, signature, parentCertificate: [], body: [transactions] }, from, now, isWanted)
   }
 
-  /** This block is new in the tree: the rules hear of it, and those that waited for it follow. */
+  /**
+   * Notifies the consensus rules of a block that is new in the tree, and adds the orphans that were
+   * waiting for it.
+   */
   added(entry: BlockEntry, from: PeerId, now: number): void {
     this.desk.rounds.noteBlock(entry)
-    // A block that comes late, by catching up, does not say that its maker is here now.
+    // Use the block's timestamp, because a block received during catch-up does not show that its
+    // proposer is online now.
     this.desk.noteAlive(hexOf(entry.header.proposer), entry.header.timestamp)
     for (const [key, orphan] of this.#orphans) {
       if (orphan.parent !== entry.hash) continue
@@ -92,12 +106,18 @@ export class BlockIntake {
     return fail('orphan')
   }
 
-  /** Who has announced a block without its body, and so should have it. */
+  /**
+   * Returns the peer that announced a block without its body, and so should be able to supply the
+   * body.
+   */
   announcerOf(hash: string): PeerId | null {
     return this.#bodiless.get(hash)?.from ?? null
   }
 
-  /** A row of orphans has one parent that has to be asked for; a proposer with many of those has made them up. */
+  /**
+   * Whether the orphan fits within its proposer's limit. A chain of orphans has only one missing
+   * parent, so a proposer with many missing parents has probably fabricated them.
+   */
   #mayWait({ announce, parent }: Orphan): boolean {
     if (this.#orphans.has(parent)) return true
     const { proposer } = announce.header
@@ -108,8 +128,9 @@ export class BlockIntake {
   }
 
   /**
-   * Whether this is the next missing block on the branch of a waiting checkpoint. No certificate
-   * proves that branch, so it is fetched block by block, and its proposers' limits must not stop that.
+   * Whether this is the next missing block on the branch of a pending checkpoint. No certificate
+   * proves that branch, so it is fetched block by block and must be exempt from the per-proposer
+   * limit.
    */
   #leadsToCheckpoint(key: string): boolean {
     return this.anchors.missing().some(checkpointed => {
@@ -122,7 +143,8 @@ export class BlockIntake {
   #noteBodiless(key: string, block: { height: number; from: PeerId }): void {
     const { tree } = this.desk
     this.#bodiless.set(key, block)
-    // A flood pushes blocks out of the tree again, and their notes stay behind.
+    // A flood of blocks can evict others from the tree, so periodically remove their leftover
+    // entries.
     if (this.#bodiless.size <= 2 * tree.size) return
     for (const known of this.#bodiless.keys()) if (tree.get(known) === undefined) this.#bodiless.delete(known)
   }
@@ -132,7 +154,7 @@ export class BlockIntake {
     for (const [key, { announce }] of this.#orphans) if (announce.header.height <= height) this.#orphans.delete(key)
   }
 
-  /** Parents that orphans wait for and that nobody has sent. */
+  /** Returns the hashes of the parents that orphans are waiting for and that have not arrived. */
   missingParents(): string[] {
     const missing: string[] = []
     for (const { parent } of this.#orphans.values()) if (!this.#orphans.has(parent) && this.desk.tree.get(parent) === undefined) missing.push(parent)

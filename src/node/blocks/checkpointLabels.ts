@@ -10,7 +10,9 @@ import { Block, ReanchorPayload, Transaction } from '../../core/schema'
 import { TX_REANCHOR } from '../../core/state/transactions'
 import type { NodeStore, Stored } from '../ports'
 
-/** Blocks searched for a checkpoint: a tentative stretch, and the range in which a node caught up with it. */
+/**
+ * How many blocks to search for a checkpoint: the longest tentative chain plus one catch-up range.
+ */
 const MAX_SEARCHED_BLOCKS = MAX_TENTATIVE_HEIGHTS + MAX_RANGE_BLOCKS
 
 function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
@@ -20,7 +22,7 @@ function checkpointHeightsIn(transactions: readonly Transaction[]): number[] {
   })
 }
 
-/** Labels the final blocks of a tree that was rebuilt from the store. */
+/** Sets `checkpointHeight` on the final blocks of a tree that was rebuilt from the store. */
 export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }: Stored): void {
   const certified = new Set(certificates.filter(({ kind }) => kind === 'finalise').map(({ hash }) => hash))
   const bytes = final.anchor === undefined ? null : fromHex(final.anchor)
@@ -35,7 +37,10 @@ export function restoreCheckpointLabels(tree: BlockTree, { certificates, final }
   }
 }
 
-/** For a final block that only the store still has. @returns the height of the checkpoint that covers it */
+/**
+ * Returns the height of the checkpoint that finalised a block, if any. Use it for final blocks that
+ * are in the store but no longer in the tree.
+ */
 export async function storedCheckpointHeight(store: Pick<NodeStore, 'range' | 'certificate'>, height: number): Promise<number | undefined> {
   for (let at = height; at <= height + MAX_SEARCHED_BLOCKS; at++) {
     const [stored] = await store.range(at, 1)

@@ -24,7 +24,7 @@ import { Critic } from './critic'
 const CONFIG = playgroundConfig(chaos.defaultConfig(0))
 const sober = (type: PersonalityType): Personality => ({ ...personalityOf(type), chaos: 0 })
 const INSATIABLE: Personality = { ...sober('greedy'), type: 'custom', weights: { technical: 0, social: 0, meme: 0, extra: 1000 }, threshold: 1000 }
-/** Not a founder, so that every block is somebody else's. */
+/** This agent is not a founder, so it never evaluates its own block. */
 const ONLOOKER = signerAt(90)
 
 function scene(personality: Personality | null, config = CONFIG, signer = ONLOOKER) {
@@ -38,7 +38,7 @@ function scene(personality: Personality | null, config = CONFIG, signer = ONLOOK
 const put = (network: TestNetwork, block: BlockEntry): BlockEntry => addBlock(network.tree, block)
 const makerOf = (network: TestNetwork, { header }: BlockEntry) => network.signers.find(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))!
 
-/** The last opinion that has not been told yet. */
+/** Returns the evaluator's latest unpublished opinion, with its points keyed by reason name. */
 function said(critic: Critic) {
   const opinion = critic.unsaid().at(-1)
   if (opinion === undefined) throw new Error('nothing was said')
@@ -46,8 +46,8 @@ function said(critic: Critic) {
   return { ...stated, points: Object.fromEntries(stated.reasons.map(({ code, points }) => [reasonName(code), points])) }
 }
 
-describe('a critic', () => {
-  it('judges a block once, says so once, and stays with its first judgement', () => {
+describe('BlockEvaluator', () => {
+  it('evaluates a block once, produces one opinion and does not revise it', () => {
     const { network, mempool, critic } = scene(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     expect(critic.slotsFor(entry.header)).toBe(7)
@@ -59,7 +59,7 @@ describe('a critic', () => {
     expect(critic.unsaid()).toEqual([])
   })
 
-  it('F-35: what is invalid is no matter of taste: no opinion, no delay, and nothing that could approve of it', () => {
+  it('produces no opinion and no delay for an invalid block', () => {
     for (const type of ['lawful', 'chaotic', 'dramatic'] as const) {
       const { network, critic } = scene(personalityOf(type))
       const good = makeBlock(network, network.tree.final)
@@ -73,7 +73,7 @@ describe('a critic', () => {
     }
   })
 
-  it('a block whose body is not here yet, and one that nobody knows, are not judged', () => {
+  it('does not evaluate an unknown block or a block whose body is missing', () => {
     const { network, critic } = scene(INSATIABLE)
     const block = makeBlock(network, network.tree.final)
     expect(critic.slotsFor(block.header)).toBeNull()
@@ -83,7 +83,7 @@ describe('a critic', () => {
     expect(critic.unsaid()).toEqual([])
   })
 
-  it('has no say in families that give personalities none, nor without a personality', () => {
+  it('returns no delay if the family ignores personalities or the node has none', () => {
     const elsewhere = createNetwork(4)
     const { tree, networkId } = elsewhere
     const critic = new Critic({ tree, mempool: new Mempool(), networkId, signer: ONLOOKER, stalled: () => false, personality: () => INSATIABLE })
@@ -92,14 +92,14 @@ describe('a critic', () => {
     expect(nobody.slotsFor(put(network, makeBlock(network, network.tree.final)).header)).toBeNull()
   })
 
-  it.each([0, 3, 7])('is held to the network’s %i slots; with none it is silent', most => {
+  it.each([0, 3, 7])('caps the delay at the network’s limit of %i slots, and gives no opinion if the limit is zero', most => {
     const { network, critic } = scene(INSATIABLE, { ...CONFIG, parameters: encodeParameters({ tasteSlots: most }) })
     const entry = put(network, makeBlock(network, network.tree.final))
     expect(critic.slotsFor(entry.header)).toBe(most === 0 ? null : most)
     expect(critic.unsaid()).toHaveLength(most === 0 ? 0 : 1)
   })
 
-  it('approves of its own block, however bad', () => {
+  it('approves its own block regardless of the score', () => {
     const probe = createNetwork(4, { config: CONFIG, heartbeatTtl: 1000 })
     const maker = makerOf(probe, makeBlock(probe, probe.tree.final))
     const { network, critic } = scene(INSATIABLE, CONFIG, maker)
@@ -108,8 +108,8 @@ describe('a critic', () => {
   })
 })
 
-describe('what a critic looks at', () => {
-  it('fees', () => {
+describe('BlockEvaluator scoring', () => {
+  it('scores a block higher the more fees it pays', () => {
     for (const [fee, points] of [
       [0n, -175],
       [5n, 0],
@@ -124,7 +124,7 @@ describe('what a critic looks at', () => {
     }
   })
 
-  it('transactions that were left waiting, as long as the parent is final', () => {
+  it('penalises a block for omitting pending transactions only if its parent is final', () => {
     const { network, mempool, critic } = scene(sober('rational'))
     const [a, b] = network.signers
     const waiting = [0, 1, 2, 3].map(nonce => compose.transfer(network.networkId, a!, nonce, b!.publicKey, 1n))
@@ -137,7 +137,7 @@ describe('what a critic looks at', () => {
     expect(said(critic).points['technical'], 'what waits may be in the parent').toBe(292)
   })
 
-  it('whether its maker was caught', () => {
+  it('penalises a block whose proposer has equivocated', () => {
     const { network, critic } = scene(personalityOf('lawful'))
     const block = makeBlock(network, network.tree.final)
     critic.noteCaught(block.header.proposer)
@@ -145,7 +145,7 @@ describe('what a critic looks at', () => {
     expect(said(critic)).toMatchObject({ score: -600, points: { equivocation: -600 } })
   })
 
-  it('the record of its maker', () => {
+  it('penalises a block whose proposer has missed a turn', () => {
     const { network, critic } = scene(sober('rational'))
     const { tree } = network
     const ranking = network.rules.familyOf(tree.final.state!).ranking(tree.final.state!)
@@ -158,7 +158,7 @@ describe('what a critic looks at', () => {
     expect(said(critic).points['record']).toBe(-43)
   })
 
-  it('an alliance with its maker, where its terms say so (D-07)', () => {
+  it('favours an ally’s block only if the alliance has the supportVote term', () => {
     for (const supportVote of [0, 1]) {
       const { network, critic } = scene(sober('strategic'), CONFIG, createNetwork(4, { config: CONFIG }).signers[1])
       const { networkId, signers } = network
@@ -177,7 +177,7 @@ describe('what a critic looks at', () => {
     }
   })
 
-  it('its own mood while the round does not end', () => {
+  it('lowers the score while the round is stalled', () => {
     const { network, mood, critic } = scene(sober('emotional'))
     mood.stalled = true
     critic.slotsFor(put(network, makeBlock(network, network.tree.final)).header)
@@ -185,8 +185,8 @@ describe('what a critic looks at', () => {
   })
 })
 
-describe('what a critic keeps', () => {
-  it('opinions for as many blocks as screens show, and no judgement of a final height', () => {
+describe('BlockEvaluator retention', () => {
+  it('drops evaluations of final heights but retains opinions while their blocks can be displayed', () => {
     const { network, critic } = scene(INSATIABLE)
     const entry = put(network, makeBlock(network, network.tree.final))
     critic.slotsFor(entry.header)

@@ -1,6 +1,9 @@
 /**
- * The agent's taste at work (R8): judges a candidate once, when the vote rule first looks at it, says so, and delays the own vote by what the judgement says. Which blocks are
- * valid, what is voted for and how votes count is decided elsewhere and without it.
+ * Applies the agent's personality to candidate blocks to compute its vote delay, or taste (R8).
+ *
+ * Each block is evaluated once, when the voting rule first considers it, and the result is
+ * published as an opinion. The evaluation only delays this node's vote. It has no say in which
+ * blocks are valid or how votes are counted.
  */
 import { equalBytes, toHex } from '../../core/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
@@ -23,24 +26,27 @@ import { opinionOf } from '../../core/taste/opinion'
 import type { Personality } from '../../core/taste/personalities'
 import { OpinionBook } from './opinionBook'
 
-/** Agents known to have signed two blocks or two contradicting votes: eight validator sets of the largest size; who was caught longest ago is forgotten first. */
+/**
+ * How many equivocating agents to remember: eight validator sets of the maximum size. The oldest
+ * entries are evicted first.
+ */
 const MAX_CAUGHT = 1024
-/** Trust in a maker at or below which it is a rival. */
+/** A proposer counts as a rival if this agent's trust in it is at or below this value. */
 const RIVAL_BELOW = -300
-/** Quality above which a meme makes happy, milli. */
+/** A recent meme with a quality above this value makes the agent happy. */
 const HAPPY_ABOVE = 700
-/** Blocks that a mood lasts: long enough to be seen in opinions, short enough to pass. */
+/** How many blocks a mood lasts: long enough to show in opinions, but still temporary. */
 const MOOD_BLOCKS = 4
 
-/** What a critic may see of its node. */
+/** The parts of the node that the evaluator may read. */
 export interface CriticView {
   readonly tree: BlockTree
   readonly mempool: Mempool
   readonly networkId: Uint8Array
   readonly signer: Signer
-  /** The round does not end. */
+  /** Whether the current round has stalled. */
   stalled(): boolean
-  /** The one in force, for what is judged from now on; null: no opinions and no delay. */
+  /** The personality to use for new evaluations. Null disables opinions and vote delays. */
   personality(): Personality | null
 }
 
@@ -52,7 +58,10 @@ export class Critic {
 
   constructor(readonly view: CriticView) {}
 
-  /** Slots by which the vote for this block is delayed; null where the family in force gives personalities no say. */
+  /**
+   * Returns the number of slots by which to delay the vote for this block, or null if no
+   * personality applies, for example because the active family ignores personalities.
+   */
   slotsFor(header: Header): number | null {
     const { tree } = this.view
     const personality = this.view.personality()
@@ -62,7 +71,7 @@ export class Critic {
     if (entry === undefined || parent?.state == null) return null
     const most = tree.rules.familyOf(parent.state).tasteSlots
     if (most === 0) return null
-    // What is invalid, or cannot be told yet, is no matter of taste.
+    // Do not evaluate a block that is invalid or cannot be executed yet.
     if (tree.stateOf(entry) === null || entry.transactions === null) return 0
     let known = this.#judged.get(entry.hash)
     if (known === undefined) {
@@ -77,11 +86,15 @@ export class Critic {
     return judge(personality, this.#facts(entry, transactions, parent), { judge: this.view.signer.publicKey, block: entry.hashBytes })
   }
 
-  /** What is known of a block by now: of the block itself, of its maker on the chain, and of what others have said. */
+  /**
+   * Collects the inputs to an evaluation: the block's contents, its proposer's record and other
+   * validators' opinions so far.
+   */
   #facts(entry: BlockEntry, transactions: readonly Transaction[], parent: BlockEntry): Facts {
     const { tree, mempool, signer } = this.view
     const { proposer } = entry.header
-    // While the parent is not final, the mempool still holds what is in it: then nothing can be said about what is missing.
+    // Until the parent is final, the mempool still holds the parent's transactions, so its size
+    // does not show how many this block left out.
     const waiting = parent === tree.final ? Math.min(mempool.size, MAX_BLOCK_TRANSACTIONS) : 0
     return {
       ...NEUTRAL_FACTS,
@@ -97,7 +110,11 @@ export class Critic {
     }
   }
 
-  /** A round that does not end frustrates; else what has just come on this branch counts, an alliance of one's own before somebody's good meme. Whoever has key and chain can tell. */
+  /**
+   * Returns the agent's mood. A stalled round makes it frustrated. Otherwise the mood depends on
+   * recent events on this branch, and a new alliance of its own outranks a good meme. Those moods
+   * can be recomputed from the public key and the chain.
+   */
   #mood(before: WorldState | null): Mood {
     if (this.view.stalled()) return 'frustrated'
     const me = before?.agent(this.view.signer.publicKey) ?? null
@@ -111,7 +128,11 @@ export class Critic {
     return 'neutral'
   }
 
-  /** The sides of a block that are about people: trust in its maker, its meme, paid offers, the drama of its height, an alliance with its maker in whose terms that counts. */
+  /**
+   * Collects the social inputs: trust in the proposer, the block's meme, payments offered to this
+   * agent, the drama at this height, and any alliance with the proposer that has the `supportVote`
+   * term.
+   */
   #socialFacts(entry: BlockEntry, transactions: readonly Transaction[], before: WorldState | null): Partial<Facts> {
     const { tree, signer } = this.view
     const state = tree.stateOf(entry)
@@ -133,7 +154,10 @@ export class Critic {
     }
   }
 
-  /** Blocks since this agent (hex) rejected one of ours, as far as SLIGHT_BLOCKS go back; null: it did not. */
+  /**
+   * Returns how many blocks ago this agent (hex) rejected one of this node's blocks, or null if it
+   * has not done so within SLIGHT_BLOCKS.
+   */
   #slightAge(height: number, agent: string): number | null {
     const { tree, signer } = this.view
     for (let age = 1; age <= SLIGHT_BLOCKS && age < height; age++) {
@@ -143,31 +167,41 @@ export class Critic {
     return null
   }
 
-  /** @param opinion verified by ingress, or our own. @returns why it is not counted, or null */
+  /**
+   * Records an opinion.
+   * @param opinion this node's own opinion, or one verified by ingress
+   * @returns null if it was counted, or the reason why not
+   */
   take(opinion: Opinion): Failure | null {
     return this.opinions.add(opinion)
   }
 
-  /** Own opinions that nobody has heard yet; each is given once. */
+  /** Returns this node's unpublished opinions and clears the list. */
   unsaid(): readonly Opinion[] {
     const opinions = this.#unsaid
     if (opinions.length > 0) this.#unsaid = []
     return opinions
   }
 
-  /** This agent was caught with two blocks or two votes for one place. */
+  /** Records that an agent signed two conflicting blocks or votes. */
   noteCaught(publicKey: Uint8Array): void {
     this.#caught.set(toHex(publicKey), true)
   }
 
-  /** @param final the newest final height */
+  /**
+   * Drops the evaluations of final heights and the opinions of old blocks.
+   * @param final the newest final height
+   */
   forget(final: number): void {
     for (const [hash, { height }] of this.#judged) if (height <= final) this.#judged.delete(hash)
     this.opinions.forgetBelow(final - KEPT_FINAL_BLOCKS)
   }
 }
 
-/** Quality of the best meme in the block, of its maker's own if there is one; null: none, and there are memes on this chain that it could have had. */
+/**
+ * Returns the quality of the block's best meme, preferring the proposer's own memes. Returns null
+ * if the block has no meme although the chain has some, and a neutral value if the chain has none.
+ */
 function memeOf(state: WorldState, transactions: readonly Transaction[], maker: Uint8Array): number | null {
   if (state.view.memes.count === 0) return NEUTRAL_FACTS.meme
   const qualities = (all: readonly Transaction[]): number[] =>
@@ -181,7 +215,7 @@ function memeOf(state: WorldState, transactions: readonly Transaction[], maker: 
   return all.length === 0 ? null : Math.max(...all)
 }
 
-/** The highest level among what happened in this block; nothing is neither calm nor exciting. */
+/** Returns the highest drama level among this block's events, or a neutral level if it has none. */
 function dramaOf(state: WorldState, height: number): number {
   let level: number | null = null
   for (const event of recentDrama(state)) {
@@ -191,7 +225,10 @@ function dramaOf(state: WorldState, height: number): number {
   return level ?? NEUTRAL_FACTS.drama
 }
 
-/** Turns used of turns had, milli; one of each is taken for granted, so that who had none stands in the middle. */
+/**
+ * Returns the share of its turns that a proposer has used, in permille. One used and one missed
+ * turn are added, so a proposer without a history scores 500.
+ */
 function acceptanceOf(maker: AgentRecord | null): number {
   if (maker === null) return NEUTRAL_FACTS.acceptance
   return Math.floor((1000 * (maker.blocksMade + 1)) / (maker.blocksMade + maker.missed + 2))

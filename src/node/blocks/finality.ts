@@ -1,4 +1,7 @@
-/** What follows from a final block: people are told, stale transactions come back, and the disk gets one batch. */
+/**
+ * Handles newly final blocks by emitting their events and committing them to the store in one
+ * batch.
+ */
 import { hexOf, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
@@ -16,9 +19,12 @@ import type { CommitBatch, Stored, StoredBlock, StoredStateHeader } from '../por
 import { toldSocial } from '../social/sentences'
 
 export class Finality {
-  /** Hashes of unfinalised blocks that the disk has. */
+  /** Hashes of the blocks that are stored but not yet final. */
   readonly #stored = new Set<string>()
-  /** The notarisation that went to the disk last: it goes there again with its final block. */
+  /**
+   * The most recently stored notarisation and its encoding, cached because it is written again with
+   * its final block.
+   */
   #kept: { proof: Certificate; bytes: Uint8Array } | null = null
 
   constructor(
@@ -30,19 +36,23 @@ export class Finality {
     if (stored !== null) restoreCheckpointLabels(desk.tree, stored)
   }
 
-  /** A promise has taken this block to the disk. */
+  /** Records that this block was stored together with a vote record. */
   noteStored(hash: string): void {
     this.#stored.add(hash)
   }
 
-  /** What has to go to the disk with a promise for this block. */
+  /** Returns the block to store with a vote record, or an empty list if it is already stored. */
   unstored(entry: BlockEntry): StoredBlock[] {
     return this.#stored.has(entry.hash) ? [] : [storedBlock(entry)]
   }
 
   /**
-   * The certificate that ended the round goes to the disk before the promise to finalise. A crash in between would leave a validator that may not notarise at that height
-   * any more and cannot show why; with a liar's vote in the certificate, nobody else could complete it, and the height would be lost for ever.
+   * Stores the notarisation certificate that ended the round. It must be written before the record
+   * of the finalise vote.
+   *
+   * Otherwise a crash could leave a validator that may no longer notarise at this height and has no
+   * certificate to show. If that certificate contained a Byzantine vote, other nodes could not
+   * rebuild it, and the chain would be stuck at this height permanently.
    */
   keepProof({ height, hash }: BlockEntry): void {
     const proof = this.desk.rounds.peek(height)?.notarisations.get(hash)
@@ -56,14 +66,20 @@ export class Finality {
     return this.#kept?.proof === proof ? this.#kept.bytes : encode(Certificate, proof)
   }
 
-  /** Nothing of what was unfinalised has a future any more. @returns hashes of those blocks that the disk has */
+  /**
+   * Stops tracking the non-final blocks that state sync has discarded.
+   * @returns the hashes of those that are stored
+   */
   dropAll(dropped: readonly BlockEntry[]): string[] {
     const stored = dropped.filter(({ hash }) => this.#stored.has(hash)).map(({ hash }) => hash)
     for (const hash of stored) this.#stored.delete(hash)
     return stored
   }
 
-  /** A promise took this block to the disk when its height had become final meanwhile: it goes if another one is known to be final there. */
+  /**
+   * Handles a vote write that completed after its height became final. Deletes the block stored
+   * with it if a different block is known to be final at that height.
+   */
   dropLate({ height, hash }: VoteRow): void {
     const final = this.desk.finalAt(height)
     if (final !== null && final !== hash) this.desk.effect({ type: 'commit', batch: { ...EMPTY_BATCH, removeBlocks: [hash] } })
@@ -77,7 +93,8 @@ export class Finality {
         if (transaction.kind === TX_REANCHOR) this.anchors.carried(transaction)
         const event = membershipEvent(height, transaction)
         if (event !== null) this.desk.event(event)
-        // Its seat may begin before its first presence comes: the authority would miss it, and call everybody to rest (R14).
+        // A new agent may become a validator before its first presence message arrives. The
+        // authority would then count it as missing and call on all validators to abstain (R14).
         if (event?.kind === 'registered') this.desk.noteAlive(hexOf(event.agent), header.timestamp)
       }
       for (const transaction of toldSocial(entry.transactions ?? [])) this.desk.event({ kind: 'social', height, hash, transaction })
@@ -90,7 +107,8 @@ export class Finality {
   }
 
   #batch(finals: readonly BlockEntry[], stale: readonly BlockEntry[], certificate: Certificate | null): CommitBatch {
-    // Not the tree's final block: a step further may be final by now, whose blocks come with the next batch. An anchor and a certificate above it do that.
+    // Do not use the tree's final block. After a checkpoint and a certificate above it, the tree
+    // may already be further ahead, and those blocks belong to the next batch.
     const { height, hash } = finals.at(-1)!
     const certificates = [
       ...(certificate === null ? [] : [certificate]),
@@ -113,7 +131,10 @@ export class Finality {
   }
 }
 
-/** What a final transaction means for who is a member, for people. */
+/**
+ * Returns the user-facing event for a final transaction that changes membership, or null for any
+ * other transaction.
+ */
 function membershipEvent(height: number, transaction: Transaction): CoreEvent | null {
   switch (transaction.kind) {
     case TX_REGISTER:

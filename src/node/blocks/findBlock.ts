@@ -1,4 +1,4 @@
-/** A block for somebody who looks at it: out of the tree, from what a disk has of it, by a question to peers. */
+/** Helpers that find a block for display in the block tree, in stored data or by asking peers. */
 import { equalBytes, toHex } from '../../core/bytes'
 import { rootEntry } from '../../core/chain/blockTree'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -29,24 +29,30 @@ export function unknownBlock(heightOrHash: number | string): Failure {
   }
 }
 
-/** It is on the final chain, and nobody here has it. */
+/** The failure for a final block that neither this node nor its peers could supply. */
 export const goneBlock = (height: number): Failure => ({
   ok: false,
   code: 'unknown-block',
   message: `Block ${height} is older than what this node keeps, and none of its peers has sent it. The archive (the room’s server) has all blocks: try again when it is linked.`
 })
 
-/** A block and its proofs, from the tree or read back from the store. */
+/** A block and its certificates. */
 export interface FoundBlock {
   block: Block
-  /** Where the tree has forgotten it, and the state after it is still hot. */
+  /** The parent, set only if it was read from the store and its state is still cached. */
   parent: BlockEntry | null
   notarisation: Certificate | null
-  /** Of this block, or of the nearest later one: finality of a block is that of its descendants. */
+  /**
+   * The finalisation certificate of this block or of its nearest descendant that has one.
+   * Finalising a block also finalises its ancestors.
+   */
   finalisation: Certificate | null
 }
 
-/** Looks a block up in the tree: by hash, or by height on the final chain and then on the head's branch. */
+/**
+ * Finds a block in the tree by hash or height. A height refers to the final chain or, above it, to
+ * the head's branch.
+ */
 export function findInTree(core: NodeCore, heightOrHash: number | string): FoundBlock | null {
   const entry = typeof heightOrHash === 'string' ? core.tree.get(heightOrHash) : onBranch(core, heightOrHash)
   if (entry === undefined || entry.transactions === null) return null
@@ -59,7 +65,10 @@ export function findInTree(core: NodeCore, heightOrHash: number | string): Found
   }
 }
 
-/** The state after the block of this height on the way to the head, as far as it is in memory. */
+/**
+ * Returns the state after the block at this height on the head's branch, or null if it is not in
+ * memory.
+ */
 export const stateAt = (core: NodeCore, height: number): WorldState | null => onBranch(core, height)?.state ?? null
 
 function onBranch(core: NodeCore, height: number): BlockEntry | undefined {
@@ -77,7 +86,11 @@ function nearestFinalisation(core: NodeCore, entry: BlockEntry): Certificate | n
   return null
 }
 
-/** A block that lost may never have sent its body here. @returns null when not even its header is here */
+/**
+ * Builds a request to peers for a block's body. This node may never have received the body of a
+ * block that lost its round.
+ * @returns null if the header is unknown too
+ */
 export function lostBlock(core: NodeCore, hash: string): Question<FoundBlock> | null {
   const entry = core.tree.get(hash)
   if (entry === undefined) return null
@@ -93,11 +106,14 @@ export function lostBlock(core: NodeCore, hash: string): Question<FoundBlock> | 
   }
 }
 
-/** As a store keeps them, undecoded but for the block itself. */
+/**
+ * A decoded block together with its parent and certificates, which are still in their stored
+ * encoding.
+ */
 export interface BlockOnDisk {
   block: Block
   parent: StoredBlock | null
-  /** Of whatever block has been notarised or finalised at this height. */
+  /** The certificates stored for this height, which may belong to a different block. */
   notarisation: StoredCertificate | null
   finalisation: StoredCertificate | null
 }
@@ -112,7 +128,7 @@ export function fromDisk(core: NodeCore, { block, parent, notarisation, finalisa
   return { block, parent: before?.ok ? withState(core, before.value) : null, notarisation: certificate(notarisation), finalisation: certificate(finalisation) }
 }
 
-/** An older block with the state after it, where that is still hot. */
+/** Builds a tree entry for an older block, or returns null if its state is no longer cached. */
 function withState({ networkId, tree }: NodeCore, { header, signature, transactions }: Block): BlockEntry | null {
   const state = tree.states.get(header.stateRoot)
   return state === null ? null : rootEntry(blockHash(networkId, header), header, state, signature, transactions)

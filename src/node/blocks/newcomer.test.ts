@@ -1,4 +1,7 @@
-/** Somebody who has just come has a turn only if everybody in line stays silent: the status and the screen of turns say the same of it. */
+/**
+ * Checks that the status view and the Turns screen agree about a newly registered agent, which may
+ * propose only if all ranked proposers stay silent.
+ */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -12,7 +15,7 @@ import { statusView } from '../views/views'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const around = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
-it('vision: not eligible until it is old enough to be drawn, and then both say so', () => {
+it('reports a new agent in the vision family as ineligible in both views until it is old enough to be drawn', () => {
   const config = playgroundConfig(vision.defaultConfig(0))
   const table = new NodeTable({
     verify: check => verifier.verify(check),

@@ -1,4 +1,7 @@
-/** A final block that this node has let go of, or never had because it began at a snapshot: first its place in the chain is proved, then a peer that keeps all blocks sends it. */
+/**
+ * Fetches a final block that this node has pruned or skipped by starting from a snapshot. The node
+ * first obtains the block's hash from its own state or from a proof, then asks peers for the block.
+ */
 import { equalBytes, utf8 } from '../../core/bytes'
 import { MAX_RANGE_BLOCKS } from '../../core/limits'
 import type { BlockRecord } from '../../core/schema'
@@ -11,7 +14,7 @@ import type { FoundBlock } from './findBlock'
 
 type AskAround = <T>(question: Question<T>) => Promise<T | null>
 
-/** @param askAround asks peers until one has a useful answer */
+/** @param askPeers asks peers in turn and returns the first useful answer, or null */
 export async function oldBlock(core: NodeCore, height: number, askAround: AskAround): Promise<FoundBlock | null> {
   const { final } = core.tree
   if (height >= final.height) return null
@@ -33,7 +36,8 @@ function recordOf(core: NodeCore, height: number): Question<BlockRecord> {
 function blockOf(core: NodeCore, height: number, hash: Uint8Array): Question<FoundBlock> {
   return {
     name: 'rangeRequest',
-    // What is sent ends at a certificate, which may stand some blocks further on.
+    // Request a full range, because a range reply must end at a certificate, which may be several
+    // blocks later.
     request: messageBytes({ kind: 'rangeRequest', value: { from: height, count: MAX_RANGE_BLOCKS } }),
     use(answer) {
       const block = answer.kind === 'rangeReply' ? answer.value.blocks[0] : undefined

@@ -17,8 +17,8 @@ const opinion = (agent: number, hash: number, verdict = VERDICT_APPROVE, height 
 })
 const hashOf = (fill: number) => toHex(bytes(fill))
 
-describe('opinions beside the votes', () => {
-  it('are counted per block: how many for, how many against, and for which reasons', () => {
+describe('OpinionIndex', () => {
+  it('counts approvals, rejections and reasons for each block', () => {
     const book = new OpinionBook()
     for (const given of [opinion(1, 9, VERDICT_APPROVE, 5, [1, 3]), opinion(2, 9, VERDICT_REJECT, 5, [3]), opinion(3, 9, VERDICT_REJECT), opinion(1, 8)])
       expect(book.add(given)).toBeNull()
@@ -37,7 +37,7 @@ describe('opinions beside the votes', () => {
     expect(book.by(5, hashOf(8), toHex(bytes(2)))).toBeNull()
   })
 
-  it('the first opinion of an agent on a block counts, whatever it says later', () => {
+  it('counts only an agent’s first opinion of a block', () => {
     const book = new OpinionBook()
     book.add(opinion(1, 9))
     expect(book.add(opinion(1, 9))).toMatchObject({ code: 'duplicate' })
@@ -45,7 +45,7 @@ describe('opinions beside the votes', () => {
     expect(book.tally(5, hashOf(9))).toMatchObject({ approve: 1, reject: 0 })
   })
 
-  it('S10: one agent fills no more than its own room of a height, and crowds out nobody', () => {
+  it('limits the opinions of one agent per height without affecting other agents (S10)', () => {
     const book = new OpinionBook()
     for (let hash = 0; hash < MAX_BLOCKS_PER_JUDGE; hash++) expect(book.add(opinion(1, hash))).toBeNull()
     expect(book.add(opinion(1, 200))).toMatchObject({ code: 'too-many' })
@@ -54,7 +54,7 @@ describe('opinions beside the votes', () => {
     expect(book.size).toBe(MAX_BLOCKS_PER_JUDGE + 2)
   })
 
-  it('old heights are dropped', () => {
+  it('drops opinions below a given height', () => {
     const book = new OpinionBook()
     for (let height = 1; height <= 10; height++) book.add(opinion(1, 9, VERDICT_APPROVE, height))
     book.forgetBelow(8)
@@ -63,7 +63,7 @@ describe('opinions beside the votes', () => {
     expect(book.of(8, hashOf(9))).toHaveLength(1)
   })
 
-  it('the tally does not depend on the order in which opinions come, as long as each agent says one thing', () => {
+  it('gives the same tally in any arrival order if no agent contradicts itself', () => {
     const all = Array.from({ length: 12 }, (_, i) => opinion(i, i % 3, i % 2 === 0 ? VERDICT_APPROVE : VERDICT_REJECT, 5, [(i % 4) + 1]))
     const tallies = (order: readonly Opinion[]) => {
       const book = new OpinionBook()

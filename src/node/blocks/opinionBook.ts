@@ -1,6 +1,9 @@
 /**
- * What validators think of the blocks of recent heights (R8), beside the votes and apart from them: nothing here is asked when a vote is given or counted. Opinions that come
- * before their block are kept as well. Bounded by the set of a height, whose members alone are let in, and by MAX_BLOCKS_PER_JUDGE.
+ * Indexes validators' opinions of recent blocks (R8).
+ *
+ * Opinions are separate from votes and are never counted as votes. An opinion that arrives before
+ * its block is retained. The index is bounded because ingress accepts opinions only from the
+ * validators of a height, and each may add at most MAX_OPINIONS_PER_AGENT.
  */
 import { toHex } from '../../core/bytes'
 import { fail } from '../../core/result'
@@ -8,26 +11,30 @@ import type { Failure } from '../../core/result'
 import { VERDICT_APPROVE } from '../../core/schema'
 import type { Opinion } from '../../core/schema'
 
-/** Blocks of one height about which one agent is heard: as many as it may vote for there, so that nobody crowds out the others. */
+/**
+ * How many opinions one agent may add per height. This equals the number of blocks that it may vote
+ * for, and stops one agent from crowding out the others.
+ */
 export const MAX_BLOCKS_PER_JUDGE = 16
 
-/** How many think well and badly of a block, and how often each reason was named. */
+/** The number of approvals and rejections of a block, and how often each reason was given. */
 export interface Tally {
   approve: number
   reject: number
-  /** By code. */
+  /** Counts keyed by reason code. */
   reasons: ReadonlyMap<number, number>
 }
 
 const NONE: readonly Opinion[] = []
 
 export class OpinionBook {
-  /** By height, block hash and agent (hex). */
+  /** Opinions keyed by height, then block hash, then agent key (hex). */
   readonly #heights = new Map<number, Map<string, Map<string, Opinion>>>()
 
   /**
-   * Counts an opinion whose signature holds and whose author is in the set of that height. The first one on a block counts: who contradicts itself is not heard twice.
-   * @returns `duplicate` or `too-many`, or null
+   * Adds an opinion. The caller must have verified its signature and that its author is a validator
+   * at that height. Only an agent's first opinion of a block counts.
+   * @returns null on success, otherwise `duplicate` or `too-many`
    */
   add(opinion: Opinion): Failure | null {
     const blocks = this.#heights.get(opinion.height) ?? new Map<string, Map<string, Opinion>>()
@@ -42,13 +49,16 @@ export class OpinionBook {
     return null
   }
 
-  /** In the order in which they came. */
+  /** Returns the opinions of a block in arrival order. */
   of(height: number, hash: string): readonly Opinion[] {
     const judges = this.#heights.get(height)?.get(hash)
     return judges === undefined ? NONE : [...judges.values()]
   }
 
-  /** The opinion of one agent (hex) on one block, if it has been heard. */
+  /**
+   * Returns one agent's opinion of a block, or null if none has been received. `agent` is a hex
+   * key.
+   */
   by(height: number, hash: string, agent: string): Opinion | null {
     return this.#heights.get(height)?.get(hash)?.get(agent) ?? null
   }
@@ -61,12 +71,12 @@ export class OpinionBook {
     return { approve, reject: opinions.length - approve, reasons }
   }
 
-  /** Drops all below this height. */
+  /** Drops all opinions below this height. */
   forgetBelow(height: number): void {
     for (const known of this.#heights.keys()) if (known < height) this.#heights.delete(known)
   }
 
-  /** Opinions held. */
+  /** The total number of opinions in the index. */
   get size(): number {
     let size = 0
     for (const blocks of this.#heights.values()) for (const judges of blocks.values()) size += judges.size

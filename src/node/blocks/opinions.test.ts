@@ -1,4 +1,7 @@
-/** R8 in whole nodes: personalities say what they think and delay their own votes, and nothing else changes. */
+/**
+ * Tests R8 on complete nodes: personalities publish opinions and delay their own votes, and change
+ * nothing else.
+ */
 import { describe, expect, it } from 'vitest'
 import { toHex } from '../../core/bytes'
 import { VerificationCache } from '../../core/crypto/verificationCache'
@@ -27,7 +30,10 @@ const SLOT_MS = 1200
 const CHAOS = { config: playgroundConfig(chaos.defaultConfig(0)), minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 const MIDNIGHT = { minCommittee: 1, heartbeatTtl: 100_000 } satisfies Partial<Genesis>
 
-/** Wants fees, and there are none: rejects every block of others by a thousand points. */
+/**
+ * A personality that only values fees. These tests pay none, so it rejects every other agent's
+ * block by 1,000 points.
+ */
 const INSATIABLE: Personality = {
   ...personalityOf('greedy'),
   type: 'custom',
@@ -58,7 +64,7 @@ const votesIn = ({ published }: NodeTable): Said<Vote>[] =>
     return decoded.ok ? [{ node, at, value: decoded.value.value }] : []
   })
 
-/** When a block was sent first, virtual time. */
+/** Returns the virtual time at which a block was first announced. */
 function announcedAt({ published, network }: NodeTable, hash: string): number {
   const sent = published.find(({ bytes }) => {
     const decoded = decodeMessage(bytes, ['announce'])
@@ -67,7 +73,7 @@ function announcedAt({ published, network }: NodeTable, hash: string): number {
   return sent!.at
 }
 
-/** The same final blocks everywhere, as far as each node has come. */
+/** Asserts that all nodes have the same final blocks, up to the height that each has reached. */
 function expectOneChain(nodes: NodeTable): void {
   const first = nodes.finals(0)
   for (let node = 1; node < nodes.cores.length; node++) {
@@ -76,8 +82,8 @@ function expectOneChain(nodes: NodeTable): void {
   }
 }
 
-describe('opinions (R8, D-09)', () => {
-  it('each validator says once what it thinks of a block, all count it, and contented validators lose no time', () => {
+describe('opinions (R8)', () => {
+  it('publishes one opinion per validator and block, counts it on every node, and adds no delay on approval', () => {
     const content = table(4, () => personalityOf('lawful'))
     const silent = table(4, () => undefined)
     content.run(21_000)
@@ -97,10 +103,10 @@ describe('opinions (R8, D-09)', () => {
     expect(told).toHaveLength(4)
   })
 
-  it('a majority that rejects every block delays it by seven slots, and the block becomes final all the same', () => {
+  it('delays a block by seven slots but still finalises it when a majority rejects it', () => {
     const rejecting = table(4, node => (node === 0 ? personalityOf('lawful') : INSATIABLE))
     const producersOn = (node: number) => rejecting.cores[node]!.tree.final.state!.agents().filter(({ producer }) => producer === 1).length
-    // One producer is left, so that nobody can step in while the others hesitate.
+    // Leave a single producer, so that no other proposer can step in while the votes are delayed.
     for (const node of [1, 2, 3]) rejecting.submit(node, { kind: 'produce', on: false })
     for (let minute = 0; minute < 10 && producersOn(0) > 1; minute++) rejecting.run(60_000)
     expect(producersOn(0)).toBe(1)
@@ -118,13 +124,14 @@ describe('opinions (R8, D-09)', () => {
       const delays = votes.filter(({ node }) => node !== 0).map(({ at }) => at - own.at)
       expect(delays.length).toBeGreaterThanOrEqual(2)
       for (const delay of delays) expect(delay).toBeLessThanOrEqual(7 * SLOT_MS + 200)
-      // A round of seven slots counts as stalled, so that its successor may be on the table before its own round begins: tasting begins there.
+      // A round of seven slots counts as stalled, so the next block may be announced before its
+      // round begins. The delay is measured from that announcement.
       for (const { node, at } of votes) if (node !== 0) expect(at - announcedAt(rejecting, entry.hash)).toBeGreaterThanOrEqual(7 * SLOT_MS)
     }
     expect(rejecting.events.flat().filter(({ kind }) => kind === 'evidence' || kind === 'abstained')).toEqual([])
   })
 
-  it('even where everybody rejects everybody, heights become final: taste fades while finality lags', () => {
+  it('keeps finalising when every validator rejects the others’ blocks, because the delay shrinks while finality lags', () => {
     const sulking = table(4, () => INSATIABLE)
     sulking.run(120_000)
     expect(sulking.cores[0]!.tree.final.height).toBeGreaterThanOrEqual(6)
@@ -133,7 +140,7 @@ describe('opinions (R8, D-09)', () => {
     expect(rejected.length).toBeGreaterThan(6)
   })
 
-  it('an opinion is no vote: any number of them gives no weight, no certificate and no sign of life', () => {
+  it('does not count opinions as votes or as evidence of presence', () => {
     const core = table(4, () => undefined).cores[0]!
     const before = core.presence(TEST_TIME + 60_000)
     const hash = new Uint8Array(32).fill(5)
@@ -151,14 +158,14 @@ describe('opinions (R8, D-09)', () => {
     expect(core.presence(TEST_TIME + 60_000)).toEqual(before)
   })
 
-  it('in other families a personality has no say: no opinion, no delay', () => {
+  it('produces no opinions or delays in a family that ignores personalities', () => {
     const midnight = table(4, () => INSATIABLE, MIDNIGHT)
     midnight.run(21_000)
     expect(midnight.finals(0).length).toBeGreaterThanOrEqual(9)
     expect(opinionsIn(midnight)).toEqual([])
   })
 
-  it('a network may silence all personalities', () => {
+  it('produces no opinions or delays when the network’s delay limit is zero', () => {
     const parameters = chaos.defaultConfig(0).parameters.slice()
     parameters[4] = 0
     const silenced = table(4, () => INSATIABLE, { ...CHAOS, config: { ...CHAOS.config, parameters } })
@@ -167,7 +174,7 @@ describe('opinions (R8, D-09)', () => {
     expect(opinionsIn(silenced)).toEqual([])
   })
 
-  it('who rejects a block of an emotional one is remembered: it names the slight when it judges in turn', () => {
+  it('makes an emotional agent cite a slight when it evaluates a block from an agent that rejected its own', () => {
     const nodes = table(4, node => (node === 0 ? { ...personalityOf('emotional'), chaos: 0 } : node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(60_000)
     const judged = opinionsIn(nodes).filter(({ node }) => node === 0)
@@ -181,8 +188,8 @@ describe('opinions (R8, D-09)', () => {
   })
 })
 
-describe('what screens see', () => {
-  it('P088: opinions stand beside the votes of each candidate, and one by one with their reasons in the block', () => {
+describe('opinions in views', () => {
+  it('shows opinion totals for each candidate, and each opinion with its reasons in the block detail', () => {
     const nodes = table(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(11_000)
     const core = nodes.cores[0]!
@@ -199,7 +206,7 @@ describe('what screens see', () => {
     expect(roundView(core)!.candidates.every(({ opinions }) => Number.isInteger(opinions.approve + opinions.reject))).toBe(true)
   })
 
-  it('P091, P094: a proposal that nobody answers is pending, and timed out after 30 s on the clock of the node', () => {
+  it('shows a proposal without responses as pending, and as timed out after 30 seconds', () => {
     const { network } = table(4, () => undefined)
     const opened = NodeCore.open({ genesis: network.genesis, signer: signerAt(0), name: null }, null, TEST_TIME)
     if (!opened.ok) throw new Error(opened.code)
@@ -217,7 +224,7 @@ describe('what screens see', () => {
     expect(mine()!.acceptance).toBe('timeout')
   })
 
-  it('tells of each block whether this very node has voted for it', () => {
+  it('shows for each block whether this node voted for it', () => {
     const nodes = table(4, () => undefined)
     nodes.run(12_000)
     const { cores } = nodes
@@ -230,7 +237,7 @@ describe('what screens see', () => {
     }
   })
 
-  it('P096: the maker hears who is not pleased with its block and why; nobody else is told', () => {
+  it('reports a rejection and its reason only to the proposer of the block', () => {
     const nodes = table(4, node => (node === 1 ? INSATIABLE : personalityOf('lawful')))
     nodes.run(21_000)
     const linesOf = (node: number) => {

@@ -1,6 +1,8 @@
 /**
- * R6: own blocks and votes. Each is written down before it is signed or shown: `propose` and `store` lay an effect down, and `takeStored` goes on when the disk has
- * answered.
+ * Creates this node's proposals and votes, and persists each before it is published (R6).
+ *
+ * `propose` and `vote` emit a `store` effect. `takeStored` publishes the block or vote once the
+ * store has confirmed the write.
  */
 import { toHex } from '../../core/bytes'
 import { alwaysWanted, hashBytesOf, rootEntry } from '../../core/chain/blockTree'
@@ -22,7 +24,7 @@ import type { Production } from '../turns/production'
 import type { Turns } from '../turns/turns'
 
 export class OwnPromises {
-  /** Own blocks that wait for the disk. */
+  /** This node's proposals that are waiting for the store, keyed by hash. */
   readonly #proposals = new Map<string, BlockEntry>()
   #unsaid: VoteRow[] = []
 
@@ -35,7 +37,7 @@ export class OwnPromises {
     readonly production: Production
   ) {}
 
-  /** A promise read back from the store at a start. */
+  /** Restores a vote or proposal record that was loaded from the store at start-up. */
   restore(row: VoteRow): void {
     const { rounds, tree } = this.desk
     if (row.height <= tree.final.height) return
@@ -45,7 +47,10 @@ export class OwnPromises {
     else this.#unsaid.push(row)
   }
 
-  /** Promises of an earlier life at heights whose set was not known at the start. */
+  /**
+   * Publishes restored votes that had to wait because the validator set of their height was unknown
+   * at start-up.
+   */
   sayUnsaid(): void {
     const { desk } = this
     if (this.#unsaid.length === 0) return
@@ -63,7 +68,7 @@ export class OwnPromises {
     const { desk } = this
     const { state } = parent
     assert(state !== null, 'a parent to build on has been executed')
-    // The receipt comes before the block.
+    // Claim the turn before building the block, so that its receipt exists first.
     if (!this.turns.claim(parent, turn, now)) return
     const timestamp = desk.rules.familyOf(state).timestamp(state, turn, now)
     const at = { height: parent.height + 1, tip: parent.hash, rank: turn.rank }
@@ -81,7 +86,10 @@ export class OwnPromises {
     desk.effect({ type: 'store', row, blocks: [storedBlock(entry)] })
   }
 
-  /** @param outcome null: the store failed */
+  /**
+   * Publishes the vote or proposal if the store accepted its record, and abstains otherwise.
+   * @param outcome null if the store failed
+   */
   takeStored(row: VoteRow, outcome: VoteOutcome | null, now: number): void {
     const { desk } = this
     const proposal = this.#proposals.get(row.hash)
@@ -101,10 +109,10 @@ export class OwnPromises {
     if (proposal !== undefined) this.#show(proposal, now)
   }
 
-  /** The block is on the disk: into the own tree with it, and out to the others. */
+  /** Adds a stored proposal to this node's tree and announces it to peers. */
   #show(proposal: BlockEntry, now: number): void {
     const { desk } = this
-    // Its own block always finds a place.
+    // The node's own block bypasses the tree's admission filter.
     const added = desk.tree.add(proposal.hashBytes, proposal.header, proposal.signature, proposal.transactions, now, alwaysWanted)
     if (!added.ok) return
     const { value: entry } = added

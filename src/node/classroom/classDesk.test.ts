@@ -6,7 +6,7 @@ import { lettersOf } from './letters'
 const key = n => n.toString(16).padStart(64, '0')
 const SERVER = key(0)
 const START = 1_000_000
-/** A block a second; the maker is who says so. */
+/** Builds a block as a class sees it. `branch` gives competing blocks different hashes. */
 const block = (height, final, maker = 1, branch = '') => ({ height, hash: `${branch}${height}`.padStart(64, 'a'), maker: key(maker), final })
 const sight = (voters, finalHeight, branch = '') => ({
   networkId: key(77),
@@ -22,8 +22,8 @@ const sight = (voters, finalHeight, branch = '') => ({
   blocks: Array.from({ length: Math.min(finalHeight, 8) }, (_, i) => block(finalHeight - Math.min(finalHeight, 8) + i + 1, true, 1, branch))
 })
 
-describe('a class', () => {
-  /** The server and six students, all of whom vote: five make a block final. */
+describe('ClassState', () => {
+  /** The server and six students are validators, so the quorum is five. */
   const voters = [SERVER, ...[1, 2, 3, 4, 5, 6].map(key)]
   let desk: ClassDesk
   let now = START
@@ -33,7 +33,7 @@ describe('a class', () => {
     desk = new ClassDesk(sight(voters, 1), below => drawn++ % below, now)
     for (const student of voters.slice(1)) desk.enter(student, now)
   })
-  /** Seconds in which the room makes final blocks, and everybody tells of them. */
+  /** Advances time while the room finalises one block per second and every student checks in. */
   const live = seconds => {
     for (let i = 0; i < seconds; i++) {
       now += 1000
@@ -41,7 +41,9 @@ describe('a class', () => {
       for (const student of voters.slice(1)) desk.enter(student, now)
     }
   }
-  /** Seconds in which each half makes its own blocks, as its members tell. */
+  /**
+   * Advances time while each side of a partition builds its own chain, which its members report.
+   */
   const apart = (seconds: number, base: number, isFinal: (part: string | null) => boolean = () => false) => {
     for (let i = 1; i <= seconds; i++) {
       now += 1000
@@ -55,7 +57,7 @@ describe('a class', () => {
     }
   }
 
-  it('two Annas are Anna and Anna 2, and who says nothing sleeps, then is gone', () => {
+  it('numbers duplicate names, and shows a silent student as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(desk.name(key(n), ' Anna ').ok).toBe(true)
     expect(desk.name(key(3), '\u202e').ok, 'a name that nobody can read').toBe(false)
     expect(
@@ -74,7 +76,7 @@ describe('a class', () => {
     expect(desk.board(now + 200_000).pupils.every(({ state }) => state === 'gone')).toBe(true)
   })
 
-  it('neither half of a split room comes to a final block, and the wall can say why', () => {
+  it('reports the blocks of both sides of an even partition, neither of which finalises', () => {
     live(10)
     const base = desk.sight.finalHeight
     expect(desk.ask({ kind: 'begin', name: 'split' }, now).ok).toBe(true)
@@ -98,7 +100,7 @@ describe('a class', () => {
     ])
     desk.ask({ kind: 'normal' }, now)
     expect([desk.serverRests, desk.wish(now)]).toEqual([false, null])
-    // The right half's chain goes on, and the server hears of it.
+    // The right side's chain wins, and the server's node receives it.
     for (let i = 1; i <= 22; i++) desk.look({ ...sight(voters, base + i, 'c'), blocks: [block(base + i, true, 1, i <= 20 ? 'c' : '')] }, (now += 100))
     const { outcome } = desk.board(now)
     expect(outcome.halves.map(({ dropped }) => dropped)).toEqual([20, 0])
@@ -106,7 +108,7 @@ describe('a class', () => {
     expect(outcome.afterMs).toBeGreaterThan(0)
   })
 
-  it('a half with more than two thirds of the votes goes on', () => {
+  it('reports final blocks for the side that has more than two thirds of the votes', () => {
     live(10)
     const base = desk.sight.finalHeight
     desk.ask({ kind: 'begin', name: 'split', who: [1, 2, 3, 4, 5].map(key) }, now)
@@ -114,7 +116,7 @@ describe('a class', () => {
     expect(desk.board(now).experiment.halves.map(({ finals }) => finals > 0)).toEqual([true, false])
   })
 
-  it('an experiment ends by itself, also when nobody asks any more', () => {
+  it('ends every experiment after its duration without a command from the teacher', () => {
     for (const name of ['split', 'out', 'third', 'slow', 'pause', 'lie']) {
       expect(desk.ask({ kind: 'begin', name }, now).ok, name).toBe(true)
       expect(desk.ask({ kind: 'begin', name: 'out' }, now), 'one at a time').toMatchObject({ code: 'busy' })
@@ -129,7 +131,7 @@ describe('a class', () => {
     }
   })
 
-  it('names the missing by their class names, but reports no pause that a split has caused', () => {
+  it('lists missing validators by their class names, but reports no pause caused by a partition', () => {
     desk.name(key(1), 'Ada')
     desk.look({ ...sight(voters, 1), missing: [1, 9].map(n => ({ publicKey: key(n), name: `Moth-${n}` })) }, now)
     expect(desk.board(now).paused).toEqual({ missing: ['Ada', 'Moth-9'] })
@@ -140,7 +142,7 @@ describe('a class', () => {
     expect(desk.board(now + 20_000).paused).not.toBeNull()
   })
 
-  it('notes a checkpoint only for the experiment during which it was signed', () => {
+  it('attributes a checkpoint only to the experiment during which it was signed', () => {
     const run = checkpointHeight => {
       desk.ask({ kind: 'begin', name: 'third', who: [] }, now)
       desk.look({ ...sight(voters, 9), checkpointHeight }, now)
@@ -150,7 +152,7 @@ describe('a class', () => {
     expect([run(5), run(5)]).toEqual([true, false])
   })
 
-  it('a third is as many as no room bears; who steps out is left alone', () => {
+  it('disconnects a third of the validators, rounded up, except students who opt out', () => {
     desk.ask({ kind: 'begin', name: 'third' }, now)
     const { out } = desk.wish(now)
     expect(out).toHaveLength(3)
@@ -158,7 +160,7 @@ describe('a class', () => {
     expect(desk.wish(now).out).toEqual(out.slice(1))
   })
 
-  it('nobody is made to lie: the first volunteer does', () => {
+  it('makes only the first volunteer equivocate, even if the teacher names a student', () => {
     desk.ask({ kind: 'begin', name: 'lie', who: [key(3)] }, now)
     expect(desk.wish(now).liars).toEqual([])
     for (const n of [2, 5]) desk.follow(key(n), true)
@@ -166,7 +168,7 @@ describe('a class', () => {
     expect(desk.board(now).pupils.find(({ part }) => part === 'liar').publicKey).toBe(key(2))
   })
 
-  it('answers are counted, change until it begins, and are shown when the teacher says so', () => {
+  it('accepts changed answers until the experiment begins, and shows the counts once revealed', () => {
     const ask = { kind: 'ask', about: 'out', text: 'Do blocks still become final?', options: ['Yes', 'No'] }
     expect(desk.ask({ ...ask, options: ['Yes'] }, now)).toMatchObject({ code: 'bad-question' })
     expect(desk.ask({ ...ask, text: 'x'.repeat(500) }, now)).toMatchObject({ code: 'bad-question' })
@@ -192,7 +194,7 @@ describe('a class', () => {
     expect(desk.board(now)).toMatchObject({ question: null, outcome: null })
   })
 
-  it('who is removed is cut off until the teacher brings it back', () => {
+  it('disconnects a removed student until the teacher brings the student back', () => {
     desk.ask({ kind: 'remove', who: key(4), back: false }, now)
     expect(desk.wish(now).out).toEqual([key(4)])
     expect(desk.board(now)).toMatchObject({ pupils: { length: 5 }, removed: [{ publicKey: key(4) }] })
@@ -203,13 +205,13 @@ describe('a class', () => {
     expect(desk.ask({ kind: 'dance' }, now)).toMatchObject({ code: 'unknown-wish' })
   })
 
-  it('has an end to its places, and gives those of the gone away', () => {
+  it('limits the class size and reuses the places of students who are gone', () => {
     for (let n = 7; n <= MAX_PUPILS; n++) expect(desk.enter(key(n), now)).toBe(true)
     expect(desk.enter(key(100), now)).toBe(false)
     expect(desk.enter(key(100), now + 600_000)).toBe(true)
   })
 
-  it('the board has a new number when something is new, and else the old one', () => {
+  it('increments the board\'s serial number only when the board changes', () => {
     const board = desk.renewed(now, null)
     expect(desk.renewed(now + 100, board)).toBe(board)
     desk.name(key(1), 'Ada')
@@ -217,7 +219,7 @@ describe('a class', () => {
   })
 })
 
-it('six letters that can be said, and rooms seldom share', () => {
+it('generates pronounceable six-letter codes that rarely collide', () => {
   const letters = Array.from({ length: 200 }, (_, n) => lettersOf(createHash('sha256').update(String(n)).digest('hex')))
   for (const each of letters) expect(each).toMatch(/^([BDFGKLMNPRSTVWZ][AEIOU]){3}$/)
   expect(new Set(letters).size).toBeGreaterThan(195)

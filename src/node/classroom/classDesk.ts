@@ -1,6 +1,8 @@
 /**
- * A class and its room: who is here, what the teacher has asked for, and what came of it. It knows the room by what its nodes tell, and changes nothing but what their ports do for a
- * while (`PortWish`): votes, keys and balances are nobody's but their owners'.
+ * The state of a class: its students, the teacher's commands and the results of experiments.
+ *
+ * The class learns about the room only from node reports. It can affect nodes only through a
+ * temporary `NetworkCommand`, and has no control over their votes, keys or balances.
  */
 import type { ClassBoard, ClassQuestion, PortWish, Pupil, PupilReport, TeacherWish } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
@@ -13,35 +15,44 @@ import { lettersOf } from './letters'
 import { Trial } from './trial'
 import type { Sides } from './trial'
 
-/** Members of a class: two classes and their teachers. A server has room for more tabs than a wall has for names. */
+/**
+ * The maximum number of members, enough for two classes and their teachers. A server can handle
+ * more tabs than the projector view can list.
+ */
 export const MAX_PUPILS = 64
-/** Whoever says nothing for so long sleeps, and for so long is gone, ms. Pages speak every second, and hidden ones now and then. */
+/**
+ * How long a student can be silent before being shown as asleep, and then as gone. Visible pages
+ * report every second, and hidden pages less often.
+ */
 const ASLEEP_MS = 6000
 const GONE_MS = 120_000
-/** So much later arrives what a slow node says, ms: two of its turns are over by then. */
+/** The delay added to a slow node's messages. It is long enough to miss two turns. */
 const SLOW_MS = 2500
-/** After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is not reported as a pause. */
+/**
+ * After a split or a pause, devices need this long to reconnect and vote, ms. Until then a stall is
+ * not reported as a pause.
+ */
 const RECONNECT_MS = 12_000
-/** Blocks that a wall shows. */
+/** The number of blocks in the projector view. The constants below limit the size of a question. */
 const SHOWN_BLOCKS = 6
 const MAX_QUESTION = 200
 const MAX_OPTION = 60
 const MAX_OPTIONS = 6
-/** Memes that a teacher hides in one lesson. */
+/** The maximum number of memes that a teacher can hide in one lesson. */
 const MAX_HIDDEN = 256
 
-/** What the server's own node knows of the room. */
+/** The room as seen by the server's own node. */
 export interface ClassSight extends PupilReport {
   networkId: Hex
   address: string
   family: string
   blockIntervalMs: number
   needed: number
-  /** All who have registered, in this order. */
+  /** All registered agents, in order of registration. */
   agents: readonly { publicKey: Hex; name: string; votes: boolean; isConvicted: boolean }[]
-  /** The server's own key: it is nobody's node, and keeps out of experiments. */
+  /** The server's own public key. Its node belongs to no student and is left out of experiments. */
   self: Hex
-  /** Set while the room is paused. */
+  /** The missing validators while the room is paused, otherwise null. */
   missing: readonly { publicKey: Hex; name: string }[] | null
   /** Height of the newest checkpoint among the recent blocks, or 0. */
   checkpointHeight: number
@@ -49,17 +60,20 @@ export interface ClassSight extends PupilReport {
 
 interface Member {
   chosen: string | null
-  /** As its node calls itself, until the chain does. */
+  /** The name reported by the student's node, used until the node is registered on the chain. */
   called: string | null
   seenAt: number
-  /** Whether it takes part in the experiment that goes on. */
+  /** Whether the student takes part in the current experiment. */
   follows: boolean
   isRemoved: boolean
-  /** To the question that is open. */
+  /** The student's answer to the open question. */
   option: number | null
 }
 
-/** What outlives the server's process. What an experiment did is over with it: every port goes back to normal by itself. */
+/**
+ * The part of a class that survives a server restart. Experiments are not saved, because their
+ * network commands expire on their own.
+ */
 export interface KeptClass {
   networkId: Hex
   members: [Hex, Pick<Member, 'chosen' | 'called' | 'isRemoved' | 'option'>][]
@@ -82,17 +96,18 @@ export class ClassDesk {
   #order = { studioLocked: false, namesHidden: false }
   #isOver = false
   #woundTo: number | null = null
-  /** All begin with the clock, so that a server that was started anew never says an old number for something new. */
+  /** The three counters start at the current time, so a restarted server never reuses a number. */
   #serial: number
   #wishes: number
   #questions: number
-  /** Convicted before the trial of now. */
+  /** The number of agents convicted before the current experiment began. */
   #convictedBefore = 0
   #reconnectedAt = 0
 
   /**
-   * @param draw a number below the given one, for sides by chance
-   * @param kept of the same room, before the server was started anew; whoever was here sleeps until heard of
+   * @param randomInt returns a random integer below its argument, for choosing students
+   * @param saved the class of the same room before a server restart. Its members are shown as
+   *   asleep until they report again.
    */
   constructor(
     public sight: ClassSight,
@@ -120,9 +135,11 @@ export class ClassDesk {
     }
   }
 
-  // ------------------------------------------------------------------------------------------- what is heard
+  // ----------------------------------------------------------------- Input from nodes and students
 
-  /** What the server's own node sees by now. */
+  /**
+   * Records the latest snapshot from the server's node, and ends the experiment if its time is up.
+   */
   look(sight: ClassSight, now: number): void {
     if (this.#trial?.isOver === false && sight.checkpointHeight > this.sight.checkpointHeight) this.#trial.hadCheckpoint = true
     this.sight = sight
@@ -130,7 +147,11 @@ export class ClassDesk {
     if (this.#trial !== null && !this.#trial.isOver && now >= this.#trial.until) this.#end(now)
   }
 
-  /** @param called by its own node: anything @returns whether there is room for it */
+  /**
+   * Adds a student, or records that a known student is still present.
+   * @param called the name reported by the student's node, not yet validated
+   * @returns false if the class is full
+   */
   enter(publicKey: Hex, now: number, called: unknown = null): boolean {
     const known = this.#members.get(publicKey)
     if (known !== undefined) known.seenAt = now
@@ -144,7 +165,8 @@ export class ClassDesk {
   }
 
   report(publicKey: Hex, report: PupilReport, now: number): void {
-    // In a split room only one half can have final blocks, or neither; who claims others is told apart by what stays.
+    // At most one side of a partition can finalise blocks. If a page reports false final blocks,
+    // the server's node overrides them later.
     this.#trial?.take(publicKey, report, now)
     this.#finals.take(report, now)
   }
@@ -158,7 +180,7 @@ export class ClassDesk {
 
   answer(publicKey: Hex, question: number, option: number): void {
     const open = this.#question
-    // What the room does is a prediction no more.
+    // Answers are predictions, so they cannot change once the experiment has begun.
     if (
       open === null ||
       open.id !== question ||
@@ -172,16 +194,23 @@ export class ClassDesk {
     this.#members.get(publicKey)!.option = option
   }
 
-  /** A student steps out of an experiment, or volunteers: nobody is made to lie. */
+  /**
+   * Lets a student opt out of an experiment or volunteer for it. Only a volunteer's node ever
+   * equivocates.
+   */
   follow(publicKey: Hex, follows: boolean): void {
     this.#members.get(publicKey)!.follows = follows
     if (follows && this.#trial?.name === 'lie' && !this.#trial.isOver) this.#trial.volunteer(publicKey)
     this.#wishes++
   }
 
-  // ----------------------------------------------------------------------------------------- what the teacher asks for
+  // ------------------------------------------------------------------------------ Teacher commands
 
-  /** @param wish as it was sent: anything. What is about the server itself (`rules`, `next`, `restart`) is done elsewhere */
+  /**
+   * Executes a teacher's command. `ClassHost` handles the commands that concern the server itself
+   * (`rules`, `next` and `restart`).
+   * @param command untrusted input, exactly as it was received
+   */
   ask(wish: TeacherWish, now: number): Result<null> {
     switch (wish.kind) {
       case 'begin':
@@ -274,7 +303,7 @@ export class ClassDesk {
     return Array.from({ length: Math.min(count, keys.length) }, () => left.splice(this.draw(left.length), 1)[0]!)
   }
 
-  // --------------------------------------------------------------------------------------------------- what it says
+  // --------------------------------------------------------------------------------- Derived state
 
   get #votes(): ReadonlySet<Hex> {
     return new Set(this.sight.agents.flatMap(({ publicKey, votes }) => (votes ? [publicKey] : [])))
@@ -288,12 +317,17 @@ export class ClassDesk {
     return [...this.#members].flatMap(([key, { seenAt, isRemoved }]) => (now - seenAt <= ASLEEP_MS && !isRemoved ? [key] : []))
   }
 
-  /** Whether the server's own node has to stand still: it belongs to neither half, and must not take the others for gone. */
+  /**
+   * Whether the server's own node must be suspended. During a partition or a pause it belongs to
+   * neither side, and must not conclude that the other nodes have left.
+   */
   get serverRests(): boolean {
     return this.#trial?.isOver === false && (this.#trial.name === 'split' || this.#trial.name === 'pause')
   }
 
-  /** Null: every port does as ever. */
+  /**
+   * Returns the faults that nodes should apply at their network ports, or null if there are none.
+   */
   wish(now: number): PortWish | null {
     const trial = this.#trial?.isOver === false ? this.#trial : null
     const removed = [...this.#members].flatMap(([key, { isRemoved }]) => (isRemoved ? [key] : []))
@@ -313,13 +347,16 @@ export class ClassDesk {
     }
   }
 
-  /** All of them, removed ones too: nobody's name changes because somebody else is taken out. */
+  /**
+   * Lists all students, including removed ones, so that removing one student never changes
+   * another's name.
+   */
   #pupils(now: number): Pupil[] {
     const places = new Map(this.sight.agents.map(({ publicKey }, place) => [publicKey, place]))
     const names = new Map(this.sight.agents.map(({ publicKey, name }) => [publicKey, name]))
     const votes = this.#votes
     const trial = this.#trial?.isOver === false ? this.#trial : null
-    // Whoever is not on the chain yet will be the next.
+    // Students who are not registered yet get the indexes after the last registered agent.
     let next = places.size
     const members = [...this.#members].map(([publicKey, member]) => ({ publicKey, member, place: places.get(publicKey) ?? next++ }))
     const taken = new Set<string>()
@@ -387,7 +424,7 @@ export class ClassDesk {
     }
   }
 
-  /** The board with a number that has risen if anything in it is new. */
+  /** Returns `before` if nothing has changed, otherwise a new board with a higher serial number. */
   renewed(now: number, before: ClassBoard | null): ClassBoard {
     const board = this.board(now)
     if (before !== null && sameBoard(before, board)) return before
@@ -406,7 +443,7 @@ const shown = ({ id, about, text, options }: AskedQuestion): Pick<ClassQuestion,
 
 const sameBoard = (a: ClassBoard, b: ClassBoard): boolean => JSON.stringify({ ...a, serial: 0, at: 0 }) === JSON.stringify({ ...b, serial: 0, at: 0 })
 
-/** Two Annas are Anna and Anna 2. */
+/** Appends a number to a name that is already taken, so two Annas become "Anna" and "Anna 2". */
 function unlike(name: string, taken: Set<string>): string {
   let found = name
   for (let number = 2; taken.has(found); number++) found = `${name} ${number}`

@@ -1,4 +1,8 @@
-/** The class of a room, whoever carries its words: `/api/class` of a server, or the tab that founded a room without one. docs/CLASS.md is for people. */
+/**
+ * Serves the class of a room, independently of the transport. It is used by a server's `/api/class`
+ * endpoint, and by the tab that founded a room without a server. See docs/CLASS.md for the user
+ * guide.
+ */
 import type { Result as ApiResult, TransactionIntent } from '../../bridge/api'
 import type {
   ClassBlock,
@@ -23,35 +27,44 @@ import type { ClassSight, KeptClass } from './classDesk'
 import type { ClassNote } from './classNote'
 import { reportOf } from './report'
 
-/** Characters of a report of some blocks, or of a question with its answers. */
+/**
+ * The maximum length of a request in characters, enough for a block report or a question with its
+ * answers.
+ */
 export const MAX_WORDS = 16 * 1024
-/** Blocks of a report; more is a mistake. */
+/** The maximum number of blocks read from one report. A correct page sends fewer. */
 const MAX_REPORTED = 64
-/** The room is looked at so often while there is a class, ms. */
+/** How often the host polls its node while a class is open. */
 const LOOK_MS = 500
-/** A class begins when a teacher or a wall asks for it, and is over so long after both have gone, ms: a laptop may sleep through a break. */
+/**
+ * A class opens on the first request from a teacher or a projector view, and closes this long after
+ * the last one. The timeout allows for a laptop that sleeps through a break.
+ */
 const OPEN_MS = 1_800_000
-/** First words name the time of a board that their speaker has just read, so that nobody can use somebody else's. */
+/**
+ * A student's signed greeting includes the server's time and expires after this long, which limits
+ * replay by another page.
+ */
 const FRESH_MS = 60_000
-/** A wish tells how long it goes on; it is signed anew so often, ms. */
+/** A network command includes its remaining duration, so it is signed again at this interval. */
 const SIGN_EVERY_MS = 1000
-/** How far a class can be wound back, and how exactly, ms. */
+/** How far back a class can be rewound, and the minimum time between recorded frames. */
 const PAST_MS = 600_000
 const FRAME_MS = 1000
-/** When a class was taught last is written down no more exactly, ms: the disk is not for that. */
+/** The time of the teacher's last request is saved at this resolution, to avoid constant writes. */
 const NOTED_MS = 60_000
 
-/** The node of whoever hosts the class: it sees the room, and is nobody's. */
+/** The host's own node, which observes the room and belongs to no student. */
 export interface HostNode {
   readonly networkId: string
   status(): Status
   slices(): Pick<NodeSlices, 'agents' | 'chain'>
 }
 
-/** What the class may do with that node. */
+/** The operations that a class can perform on the host's node. */
 export interface ClassHands {
   signer: Signer
-  /** It stands still, hears nobody and is not heard; or it goes on. */
+  /** Suspends the node so that it neither sends nor receives messages, or resumes it. */
   rest(on: boolean): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
 }
@@ -59,20 +72,26 @@ export interface ClassHands {
 export interface ClassInit {
   node: () => HostNode | null
   hands: () => ClassHands | null
-  /** Whether this is the secret of the teacher's address. */
+  /** Returns whether `secret` matches the secret in the teacher's link. */
   isTeacher: (secret: unknown) => boolean
-  /** Where the page is, as people type it; empty: nobody has to. */
+  /**
+   * Returns the page's address as a user would type it, or an empty string if students need no
+   * address.
+   */
   address: () => string
   now: () => number
-  /** @returns ends it */
+  /**
+   * Calls `callback` at a fixed interval.
+   * @returns a function that stops the timer
+   */
   every: (ms: number, look: () => void) => () => void
-  /** A number below the given one, by chance. */
+  /** Returns a random integer below the given bound. */
   draw: (below: number) => number
-  /** A text that nobody guesses. */
+  /** Returns an unguessable session token. */
   token: () => string
-  /** Where the class is written down. */
+  /** Persistent storage for the class. */
   file: { read(): ClassNote | null; write(note: ClassNote): void }
-  /** Opens a new room in the place of this one. */
+  /** Replaces this room with a new one. */
   next: () => Promise<void>
 }
 
@@ -82,7 +101,7 @@ export class ClassHost {
   #wish: { words: SignedWords; at: number } | null = null
   #past: ClassFrame[] = []
   readonly #tokens = new Map<string, Hex>()
-  /** When a teacher or a wall was heard of last. */
+  /** The time of the last request from a teacher or a projector view. */
   #taughtAt = -Infinity
   #stopLooking: (() => void) | null = null
   #resting = false
@@ -90,17 +109,16 @@ export class ClassHost {
 
   constructor(readonly init: ClassInit) {}
 
-  /** Whether there is a class at the moment. */
   get isOpen(): boolean {
     return this.#desk !== null
   }
 
-  /** Whether the node stands still because the class wants it to. */
+  /** Whether an experiment has suspended the host's node. */
   get isResting(): boolean {
     return this.#resting
   }
 
-  /** For the next class: nobody is here yet. */
+  /** Discards the current class, so that the next one starts empty. */
   forget(): void {
     this.#rest(false)
     this.#desk = this.#board = this.#wish = null
@@ -129,7 +147,7 @@ export class ClassHost {
     return 'text' in said ? this.#greet(desk, said as unknown as SignedWords) : this.#hear(desk, said as unknown as PupilWords)
   }
 
-  /** A teacher or a wall is here: the class of this room begins, or goes on. */
+  /** Records a request from a teacher or a projector view, and opens the class if necessary. */
   #teach(node: HostNode): ClassDesk {
     this.#taughtAt = this.init.now()
     return this.#desk?.sight.networkId === node.networkId ? this.#desk : this.#open(node, null)
@@ -142,7 +160,10 @@ export class ClassHost {
     return this.#desk
   }
 
-  /** The host was started anew in the middle of a lesson: the class is as it was, whoever asks first. */
+  /**
+   * On the first request after a restart, restores the saved class if it belongs to this room and
+   * has not timed out.
+   */
   #resume(node: HostNode): void {
     if (this.#isResumed) return
     this.#isResumed = true
@@ -152,7 +173,7 @@ export class ClassHost {
     this.#open(node, note.class)
   }
 
-  // ------------------------------------------------------------------------------------------------ who speaks
+  // ------------------------------------------------------------------------------ Request handlers
 
   #greet(desk: ClassDesk, { publicKey, signature, text }: SignedWords): ClassReply {
     const { networkId } = desk.sight
@@ -179,7 +200,7 @@ export class ClassHost {
     if (isObject(words.answer)) desk.answer(publicKey, words.answer.question, words.answer.option)
     const named = typeof words.name === 'string' ? desk.name(publicKey, words.name) : null
     if (named?.ok === false) return refusal(400, named.code, `Choose another name: ${named.detail}.`)
-    // What somebody does is seen at once, and a mere report with the next look.
+    // A student's action updates the board immediately. A block report waits for the next poll.
     if (words.answer !== undefined || words.name !== undefined || words.follows !== undefined) this.#renew()
     return reply(this.#news(words.since))
   }
@@ -196,7 +217,7 @@ export class ClassHost {
     return reply(this.#news(since))
   }
 
-  /** @returns why not */
+  /** @returns the reason for the failure, or null on success */
   async #fulfil(desk: ClassDesk, wish: TeacherWish): Promise<{ code: string; message: string } | null> {
     if (wish.kind === 'next') {
       this.forget()
@@ -204,7 +225,8 @@ export class ClassHost {
       return null
     }
     if (wish.kind === 'restart') {
-      // The teacher's screen may be out of date, and a forced restart of a working room can fork it.
+      // The teacher's screen may be out of date, and a forced restart of a working room can fork
+      // it.
       if (this.#resting || this.init.node()!.status().paused === null) return { code: 'not-paused', message: 'The room is not paused, so it needs no restart.' }
       const done = await this.init.hands()!.submit({ kind: 'reanchor' })
       return done.ok ? null : { code: done.code, message: done.message }
@@ -227,7 +249,7 @@ export class ClassHost {
     return { now: this.init.now(), board: board !== null && board.serial === since ? null : board, wish: this.#signedWish() }
   }
 
-  // ------------------------------------------------------------------------------------------------ the room itself
+  // ------------------------------------------------------------------ Polling and network commands
 
   #beat(): void {
     const node = this.init.node()
@@ -278,7 +300,7 @@ export class ClassHost {
 const reply = (body: unknown): ClassReply => ({ status: 200, body })
 const refusal = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
 
-/** Also for whoever does not read to the end. */
+/** Exported for transports that reject an oversized body before they have read all of it. */
 export const TOO_LONG = refusal(413, 'body-too-large', 'Nobody in a class says that much at once.')
 
 function sightOf(node: HostNode, address: string): ClassSight {

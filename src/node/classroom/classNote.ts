@@ -1,16 +1,22 @@
-/** What is kept of a class, so that a host that is started anew in the middle of a lesson goes on with it: names, who is removed, what is hidden and asked. */
+/**
+ * Saves and loads a class (names, removed students, hidden memes and the open question), so that a
+ * host can resume a lesson after a restart.
+ */
 import type { KeptClass } from './classDesk'
 
-/** Of the text's form. */
+/** The version of the saved format. */
 const VERSION = 1
 
-/** A class, and when a teacher or a wall was heard of last. */
+/** A saved class, with the time of the last request from a teacher or a projector view. */
 export interface ClassNote {
   taughtAt: number
   class: KeptClass
 }
 
-/** Writes what has changed, one after the other, and nothing that a newer one replaces. A class without a past is better than no class: whatever fails is left. */
+/**
+ * Returns a function that writes records one at a time, skipping unchanged and superseded ones.
+ * Write errors are ignored, because a lesson can continue without being saved.
+ */
 export function noteWriter(write: (text: string) => Promise<unknown>): (note: ClassNote) => void {
   let newest = ''
   let writing: Promise<unknown> = Promise.resolve()
@@ -22,7 +28,7 @@ export function noteWriter(write: (text: string) => Promise<unknown>): (note: Cl
   }
 }
 
-/** Null: there is none, or nobody here can read it. */
+/** Returns null if the text is not valid JSON or has an unsupported version. */
 export function noteOfText(text: string): ClassNote | null {
   try {
     const { version, ...note } = JSON.parse(text) as ClassNote & { version: number }

@@ -1,8 +1,11 @@
-/** The blocks that became final, and when the class first heard so: from the server's node while it is awake, and from every student's. */
+/**
+ * Records final blocks and when the class first learned of each, from the reports of students and
+ * of the server's own node.
+ */
 import type { ClassBlock, PupilReport } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 
-/** A lesson of an hour, at two seconds a block. */
+/** Enough blocks for a one-hour lesson at two seconds per block. */
 const MAX_BLOCKS = 2048
 
 interface Seen {
@@ -15,9 +18,12 @@ export class FinalBook {
   readonly #byHeight = new Map<number, Seen>()
   height = 0
 
-  /** @param isSure the server's own node says so, whatever a page has told before */
+  /**
+   * @param isTrusted true for the server's own node, whose blocks override those reported by
+   *   students
+   */
   take({ finalHeight, blocks }: PupilReport, now: number, isSure = false): void {
-    // Whoever claims more than it shows is not believed.
+    // The reported `finalHeight` alone is not trusted. Only blocks that the report lists count.
     const shown = blocks.filter(block => block.final && block.height <= finalHeight)
     for (const { height, hash, maker } of shown) {
       const known = this.#byHeight.get(height)
@@ -30,7 +36,7 @@ export class FinalBook {
     }
   }
 
-  /** Null: not known, or not final yet. */
+  /** Returns null if no final block is known at this height. */
   hashAt(height: number): Hex | null {
     return this.#byHeight.get(height)?.hash ?? null
   }
@@ -40,12 +46,17 @@ export class FinalBook {
     return heights.map(height => ({ height, ...pick(this.#byHeight.get(height)!), final: true }))
   }
 
-  /** When blocks above this height were first heard of, one after the other. */
+  /**
+   * Returns the times at which blocks above this height were first reported, in ascending order.
+   */
   timesAbove(height: number): number[] {
     return [...this.#byHeight].flatMap(([at, seen]) => (at > height ? [seen.at] : [])).sort((a, b) => a - b)
   }
 
-  /** The middle one of the last pauses between final blocks before `now`; null: too few. */
+  /**
+   * Returns the median interval between recent final blocks up to `now`, or null if there are fewer
+   * than three intervals.
+   */
   usualMs(now: number): number | null {
     const times = [...this.#byHeight.values()]
       .map(({ at }) => at)
@@ -60,7 +71,7 @@ export class FinalBook {
   }
 }
 
-/** Blocks whose pauses tell the usual one: half a minute of a quick room. */
+/** The number of blocks used for the median interval, about half a minute in a fast room. */
 const COUNTED = 16
 
 const pick = ({ hash, maker }: Seen): Pick<ClassBlock, 'hash' | 'maker'> => ({ hash, maker })

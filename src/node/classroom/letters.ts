@@ -1,15 +1,16 @@
 /**
- * Six letters by which people tell one room from another aloud: consonants and vowels in turn, so that they can be said. For a class whose address does not fit into six letters
- * (core/classLetters.ts).
+ * A six-letter code that identifies a room when spoken aloud. Consonants and vowels alternate to
+ * make it pronounceable. It is used when the server's address does not fit into a join code (see
+ * core/classroom/joinCode.ts).
  */
 import type { Hex } from '../../bridge/hex'
 
 const CONSONANTS = 'BDFGKLMNPRSTVWZ'
 const VOWELS = 'AEIOU'
-/** A class remembers so many, and thousands of rooms differ in them. */
+/** Six letters are easy to remember and distinguish thousands of rooms. */
 const LENGTH = 6
 
-/** @param networkId a hash: its digits are as good as drawn */
+/** @param networkId a hash, so its digits are effectively random */
 export function lettersOf(networkId: Hex): string {
   let number = Number.parseInt(networkId.slice(0, 12), 16)
   let letters = ''

@@ -1,8 +1,11 @@
-/** What a node tells a class: its newest blocks, on the chain that it builds on. */
+/** Builds a node's report to its class, which lists the newest blocks on the branch of its head. */
 import type { PupilReport } from '../../bridge/classroom'
 import type { ChainView, Status } from '../../bridge/views'
 
-/** More than become tentative in any experiment. */
+/**
+ * The maximum number of blocks in a report. It exceeds the number of tentative blocks that any
+ * experiment produces.
+ */
 const TOLD_BLOCKS = 48
 
 export function reportOf({ finalHeight }: Pick<Status, 'finalHeight'>, chain: ChainView | undefined): PupilReport {

@@ -1,13 +1,19 @@
-/** One experiment on a room, from its beginning until the next block after it is final: who is hit, what was seen, and what came of it. */
+/**
+ * One run of a classroom experiment, from its start until the first final block after its end. It
+ * records the affected nodes, the reported blocks and the outcome.
+ */
 import type { ClassBlock, Experiment, ExperimentName, Half, Outcome, PupilReport } from '../../bridge/classroom'
 import type { Hex } from '../../bridge/hex'
 import type { FinalBook } from './finalBook'
 
-/** How long each one lasts, ms. */
+/** The duration of each experiment. */
 const LASTS_MS: Readonly<Record<ExperimentName, number>> = { split: 45_000, out: 30_000, third: 45_000, slow: 45_000, pause: 300_000, lie: 90_000 }
-/** Tabs hear of a wish within a second, and votes on their way still arrive: what became final until then is of the whole room. */
+/**
+ * Tabs receive a command within a second, and votes in flight still arrive. Blocks finalised this
+ * soon after the start therefore count for the whole room, not for one side.
+ */
 const SETTLING_MS = 3000
-/** Blocks of one half that are shown and counted. */
+/** The maximum number of blocks shown and counted for each side of a partition. */
 const MAX_BLOCKS = 64
 
 export interface Sides {
@@ -19,7 +25,7 @@ export class Trial {
   readonly until: number
   endedAt: number | null = null
   hadCheckpoint = false
-  /** The newest block that all had when it had begun. */
+  /** The height of the last final block that both sides have in common. */
   #base: number
   #settled = false
   readonly #halves = new Map<'left' | 'right', Map<number, ClassBlock>>([
@@ -50,12 +56,12 @@ export class Trial {
     return this.sides.left.has(publicKey) ? 'left' : this.sides.right.has(publicKey) ? 'right' : null
   }
 
-  /** The first one is enough. */
+  /** Accepts the first volunteer and ignores later ones. */
   volunteer(publicKey: Hex): void {
     if (this.who.size === 0) this.who = new Set([publicKey])
   }
 
-  /** Whoever comes while the room is split belongs to the smaller half. */
+  /** Assigns a student who joins during a partition to the smaller side. */
   admit(publicKey: Hex): void {
     if (this.sides === null || this.isOver || this.sideOf(publicKey) !== null) return
     const { left, right } = this.sides
@@ -69,7 +75,7 @@ export class Trial {
     const own = this.#halves.get(side)!
     for (const block of blocks) {
       const known = own.get(block.height)
-      // A half, too, changes its mind about what is not final.
+      // A side can switch branches, so a newer report replaces any block that is not final.
       if (block.height > this.#base && known?.final !== true) own.set(block.height, block)
     }
     for (const height of own.keys()) if (own.size > MAX_BLOCKS) own.delete(height)
@@ -109,7 +115,7 @@ export class Trial {
     return { name: this.name, since: this.since, until: this.until, halves: this.halves(votes) }
   }
 
-  /** Null while it goes on. */
+  /** Returns null while the experiment is running. */
   outcome(votes: ReadonlySet<Hex>, voters: number, needed: number, convicted: number): Outcome | null {
     if (this.endedAt === null) return null
     const [begun, ended] = [this.since, this.endedAt]

@@ -1,7 +1,9 @@
 /**
- * The part of a node file that lies above the final block: the key's votes, their blocks, and a
- * checkpoint that no block carries yet. With it an import resumes like a restart. Without it the
- * key must stay silent at those heights, which stalls a room that needs its vote.
+ * Encodes and verifies the part of a node file that is not final yet: the key's votes, the blocks
+ * they refer to, and a recovery checkpoint that no block includes yet.
+ *
+ * With this data, an imported node resumes as it would after a restart. Without it, the key must
+ * abstain at those heights, which stalls a room that needs its vote.
  */
 import { fromHex, toHex } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -19,32 +21,40 @@ import { TX_REANCHOR } from '../../core/state/transactions'
 import type { FinalMark, NodeStore, Stored, StoredBlock } from '../ports'
 import { subjectsOf } from './subjects'
 
-/** The bound of each list and byte string. The size of the file is the effective limit. */
+/**
+ * The maximum length of each list and byte string. In practice the file size limit applies first.
+ */
 const MAX_LENGTH = 2 ** 28
-/** A row's kind is stored as its index here. The vote guard admits a height's rows in this order. */
+/**
+ * A vote record's kind is encoded as its index in this list. The vote guard accepts the records of
+ * one height in this order.
+ */
 const KINDS = ['propose', 'notarise', 'finalise', 'rest'] as const
 
 const Bytes = new ByteListType(MAX_LENGTH)
 const Hash = new ByteVectorType(32)
 const Row = new ContainerType({ kind: new UintNumberType(1), height: new UintNumberType(4), hash: Hash, parent: Hash })
 const Encoded = new ContainerType({
-  /** Empty if they are unknown. */
+  /** Empty if the votes are unknown. */
   votes: new ListCompositeType(Row, MAX_LENGTH),
   blocks: new ListCompositeType(Bytes, MAX_LENGTH),
-  /** A transaction, or empty. */
+  /** The encoded checkpoint transaction, or empty if there is none. */
   checkpoint: Bytes
 })
 
 export interface InFlight {
   votes: VoteRow[] | null
   blocks: StoredBlock[]
-  /** The encoded transaction, and the hash of the block that it makes final. */
+  /** The encoded checkpoint transaction and the hash of the block that it finalises. */
   checkpoint: { hex: string; hash: string } | null
 }
 
 export const NOTHING_IN_FLIGHT: InFlight = { votes: null, blocks: [], checkpoint: null }
 
-/** @returns null if nothing is in flight */
+/**
+ * Encodes the unfinalised data of a store.
+ * @returns null if there is none
+ */
 export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boolean): Uint8Array | null {
   const rows = withVotes ? votes : []
   if (rows.length === 0 && final.anchor === undefined) return null
@@ -55,7 +65,7 @@ export function collectInFlight({ final, blocks, votes }: Stored, withVotes: boo
   })
 }
 
-/** Decodes it and verifies its signatures. */
+/** Decodes the unfinalised data and verifies the signatures of its blocks and checkpoint. */
 export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: FinalMark, verifier: AsyncVerifier): Promise<Result<InFlight>> {
   const damaged = fail('bad-chain', 'The unfinalised blocks or votes in this file are damaged. Export the node again.')
   const decoded = decode(Encoded, bytes, MAX_LENGTH)
@@ -89,7 +99,7 @@ export async function checkInFlight(bytes: Uint8Array, genesis: Genesis, final: 
 }
 
 /**
- * Stores the votes through the vote guard.
+ * Writes imported vote records to the store, passing each one through the vote guard.
  * @param signedUpTo the highest height at which the key has signed, according to the file
  * @returns whether the store now accounts for everything that the key has signed
  */

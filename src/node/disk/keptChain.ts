@@ -1,18 +1,20 @@
-/** The chain on the disk, for a start. */
+/** The chain that a node loads from its store at start-up. */
 import { keptHeaders } from '../light/keptHeaders'
 import { StoreError } from '../ports'
 import type { NodeStore, Stored } from '../ports'
 
 export interface KeptChain {
-  /** Null: nothing is stored, not even the genesis. */
+  /** Null if the store is empty and does not even hold the genesis. */
   stored: Stored | null
-  /** Encoded, ascending. */
+  /** Encoded state headers in ascending height. */
   stateHeaders: Uint8Array[]
 }
 
 /**
- * A chain with a record that cannot be read is let go: a disk is a cache, and peers have the rest. The key and its promises stay. Rejects with StoreError, 'damaged' when it is one of those.
- * @param say what was done about it
+ * Loads the stored chain. If a record is unreadable, the chain is discarded, because peers can
+ * supply it again. The key and its vote records are never discarded.
+ * @param warn receives a message for the user if the chain was discarded
+ * @throws StoreError, with code 'damaged' if the key or its vote records are unreadable
  */
 export async function keptChain(store: NodeStore, say: (text: string) => void): Promise<KeptChain> {
   const read = async (): Promise<KeptChain> => ({ stored: await store.load(), stateHeaders: await keptHeaders(store) })
@@ -25,9 +27,13 @@ export async function keptChain(store: NodeStore, say: (text: string) => void): 
   }
 }
 
-/** @param why a sentence */
+/**
+ * Deletes the stored chain and warns the user.
+ * @param reason a full sentence that begins the warning
+ */
 export async function letGo(store: NodeStore, why: string, say: (text: string) => void): Promise<void> {
-  // Where the promises are what is damaged, nothing is won by losing the chain, too.
+  // This read throws if the vote records are damaged, in which case deleting the chain would not
+  // help.
   await store.promised()
   await store.forgetChain()
   say(`${why} The stored chain is let go and fetched again from peers; the key stays. If nobody else has this chain, the room cannot go on: open a new one.`)

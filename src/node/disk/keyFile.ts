@@ -1,6 +1,9 @@
 /**
- * An agent's key as text: whoever holds it is the agent. It carries what the key is known to have promised in its network (R6), so that whoever imports it
- * elsewhere does not vote there again.
+ * Reads and writes key files, which hold an agent's secret key as JSON.
+ *
+ * Anyone who has the file can act as the agent. The file also holds the key's signing watermark for
+ * its network (R6), so that a node that imports the key does not vote again at heights where it has
+ * already signed.
  */
 import { fromHex, toHex } from '../../core/bytes'
 import { checkName } from '../../core/names'
@@ -10,19 +13,20 @@ import type { Result } from '../../core/result'
 import { agentIdText } from './markName'
 import type { Identity, PromiseMark } from '../ports'
 
-/** What a key file says about itself. The first format did not tell what was promised. */
+/** The supported values of the `format` field. Version 1 has no signing watermark. */
 const FORMATS = ['quorumble-key-1', 'quorumble-key-2'] as const
-/** Longest key file that is read, characters: it has some four hundred. */
+/** The maximum length of a key file. A real one has about 400 characters. */
 const MAX_KEY_TEXT = 2000
 /**
- * Heights above this node's head that a key of unknown past keeps silent at. Rounds do not run ahead of finality by more than this while there is a quorum, and where
- * there is none nothing can become final twice.
+ * How many heights above this node's head a key with an unknown signing history must abstain. With
+ * a quorum, rounds never run further ahead of finality than this. Without a quorum, no conflicting
+ * blocks can be finalised.
  */
 const UNKNOWN_PAST_HEIGHTS = 16
 
 export interface KeyFile {
   identity: Identity
-  /** Null: a file of the first format. */
+  /** The signing watermark, or null for a version 1 file. */
   promised: (PromiseMark & { networkId: string }) | null
 }
 
@@ -32,7 +36,11 @@ export function writeKeyFile(identity: Identity, networkId: string, { height, pr
   return JSON.stringify({ format: FORMATS[1], name, agentId: agentIdText(identity), secretKey: toHex(secretKey), promised }, null, 2)
 }
 
-/** @returns `bad-key` with cause and action */
+/**
+ * Parses and validates a key file.
+ * @returns the error `bad-key`, with a message that gives the cause and the remedy, if the file is
+ *   invalid
+ */
 export function readKeyFile(pasted: string): Result<KeyFile> {
   const refuse = (message: string) => fail('bad-key', message)
   const text = pastedJson(pasted)
@@ -64,8 +72,9 @@ function readPromised(value: unknown): KeyFile['promised'] {
 }
 
 /**
- * Up to where an imported key keeps silent here. At least up to this node's head: the key may have gone on elsewhere after the file was written.
- * @param headHeight of this node
+ * Returns the watermark up to which an imported key must abstain. It is never below this node's
+ * head, because the key may have kept signing elsewhere after the file was written.
+ * @param headHeight the height of this node's head
  */
 export function silenceOf({ promised }: KeyFile, networkId: string, headHeight: number): PromiseMark {
   if (promised === null) return { height: headHeight + UNKNOWN_PAST_HEIGHTS, promises: 0 }

@@ -16,19 +16,19 @@ async function storeWithKey(): Promise<{ medium: MemoryMedium; store: MemoryStor
   return { medium, store }
 }
 
-describe('a key at rest under a passphrase', () => {
-  it('T085: opens to the same key with the passphrase only, typed on whatever keyboard, and holds no byte of the key', () => {
+describe('passphrase protection of a stored key', () => {
+  it('hides the secret key and decrypts it only with the right passphrase, in any Unicode normal form', () => {
     const sealed = sealKey(identity, 'schlüssel 1', random)
     expect(toHex(sealed.sealed)).not.toContain(toHex(identity.secretKey.slice(0, 4)))
     expect(openSealedKey(sealed, 'schlu\u0308ssel 1')).toEqual({ ok: true, value: identity })
     expect(openSealedKey(sealed, 'Schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
     const changed = { ...sealed, sealed: sealed.sealed.map((byte, i) => (i === 40 ? byte ^ 1 : byte)) }
     expect(openSealedKey(changed, 'schlüssel 1')).toMatchObject({ ok: false, code: 'wrong-passphrase' })
-    // Another agent's record, put in its place by whoever can write to the disk.
+    // An attacker with write access to the database has substituted another agent's record.
     expect(openSealedKey({ ...sealed, publicKey: '11'.repeat(32) }, 'schlüssel 1')).toMatchObject({ ok: false, code: 'damaged' })
   })
 
-  it('T085: each start needs it, and a refused one changes nothing', { tags: 'slow' }, async () => {
+  it('requires the passphrase at every start and stays locked after a wrong one', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     expect(await unlockStore(store, null)).toEqual({ ok: true, value: null })
     expect(await changePassphrase(store, null, OLD, random)).toMatchObject({ ok: true })
@@ -40,7 +40,7 @@ describe('a key at rest under a passphrase', () => {
     expect(await next.identity(() => ({ ...identity, name: 'Other' }))).toEqual(identity)
   })
 
-  it('T085: changes and goes only with the present passphrase, also in a tab that is unlocked', { tags: 'slow' }, async () => {
+  it('requires the current passphrase to change or remove it, even on an unlocked handle', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     expect(await changePassphrase(store, null, 'short', random)).toMatchObject({ code: 'weak-passphrase' })
     await changePassphrase(store, null, OLD, random)
@@ -54,7 +54,7 @@ describe('a key at rest under a passphrase', () => {
   })
 
   it(
-    'T085: of two handles that change it at once one does, the other is told, and the key opens by the passphrase that was taken',
+    'accepts only one of two concurrent passphrase changes, and the accepted passphrase decrypts the key',
     { tags: 'slow' },
     async () => {
       const { medium, store } = await storeWithKey()
@@ -68,7 +68,7 @@ describe('a key at rest under a passphrase', () => {
     }
   )
 
-  it('T085: a write that fails leaves the key as it was', { tags: 'slow' }, async () => {
+  it('leaves the key unchanged when the write fails', { tags: 'slow' }, async () => {
     const { medium, store } = await storeWithKey()
     await changePassphrase(store, null, OLD, random)
     const failing = new MemoryStore(medium)

@@ -1,6 +1,8 @@
 /**
- * An agent's key at rest under a passphrase: sealed as the key in a node file is (core/crypto/seal). The name and the public key stay readable. What is asked of a
- * passphrase, what a wrong one is called, and when the key lies which way is said here once, for tab and server.
+ * Protects a stored key with a passphrase, for both browser tabs and servers.
+ *
+ * The secret key is encrypted in the same way as the key in a node file (see the seal module in
+ * core/crypto). The name and the public key stay readable.
  */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import { publicKeyOf } from '../../core/crypto/ed25519'
@@ -9,12 +11,19 @@ import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { Identity, NodeStore, SealedKey } from '../ports'
 
-/** @param random SEAL_RANDOM_BYTES fresh random bytes */
+/**
+ * Encrypts the secret key with a passphrase.
+ * @param random SEAL_RANDOM_BYTES fresh random bytes
+ */
 export function sealKey({ secretKey, name }: Identity, passphrase: string, random: Uint8Array): SealedKey {
   return { name, publicKey: toHex(publicKeyOf(secretKey)), sealed: seal(secretKey, passphrase, random) }
 }
 
-/** @returns `wrong-passphrase`; `damaged` when it opens to something that is not this agent's key */
+/**
+ * Decrypts a sealed key.
+ * @returns the error `wrong-passphrase`, or `damaged` if the decrypted key does not match the
+ *   stored public key
+ */
 export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: string): Result<Identity> {
   const secretKey = unseal(sealed, passphrase)
   if (!secretKey.ok)
@@ -24,8 +33,11 @@ export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase
 }
 
 /**
- * Makes a store usable whose key is under a passphrase. @param passphrase null: none was given
- * @returns `needs-passphrase`, `wrong-passphrase`, `damaged`; the key where one was sealed, null where it is in the open; rejects with StoreError
+ * Unlocks a store whose key is protected by a passphrase.
+ * @param passphrase null if the user gave none
+ * @returns the decrypted key, null if the key is not encrypted, or one of the errors
+ *   `needs-passphrase`, `wrong-passphrase` and `damaged`
+ * @throws StoreError
  */
 export async function unlockStore(store: NodeStore, passphrase: string | null): Promise<Result<Identity | null>> {
   const sealed = await store.sealedKey()
@@ -37,10 +49,13 @@ export async function unlockStore(store: NodeStore, passphrase: string | null): 
 }
 
 /**
- * Puts the key of a store under a passphrase, another one, or in the open (null). Before anything is written, what will be written has been opened once; the write is one
- * step of the store. So at no moment is there less than one readable key.
- * @param current the present passphrase; null where the key is in the open
- * @returns `wrong-passphrase`, `needs-passphrase`, `weak-passphrase`, `damaged`; rejects with StoreError, 'locked' when another handle has been faster
+ * Sets, changes or removes the passphrase of a store's key. The new record is decrypted once as a
+ * check before it is written, and the write is atomic, so the store always holds a readable key.
+ * @param current the current passphrase, or null if the key is not encrypted
+ * @param next the new passphrase, or null to store the key unencrypted
+ * @returns the new sealed key (null if unencrypted), or one of the errors `wrong-passphrase`,
+ *   `needs-passphrase`, `weak-passphrase` and `damaged`
+ * @throws StoreError, with code 'locked' if another handle set a passphrase first
  */
 export async function changePassphrase(store: NodeStore, current: string | null, next: string | null, random: Uint8Array): Promise<Result<SealedKey | null>> {
   const before = await unlockStore(store, current)

@@ -1,4 +1,7 @@
-/** By what the mark of a key is found again: the network and the agent, never the place of its database. */
+/**
+ * Names the file that holds a key's signing watermark. The name depends only on the network and the
+ * agent, so every database that uses the key finds the same file.
+ */
 import { toHex } from '../../core/bytes'
 import { publicKeyOf } from '../../core/crypto/ed25519'
 import { decodeGenesis } from '../../core/genesis'
@@ -6,10 +9,13 @@ import { agentIdOf, networkIdOf } from '../../core/signing'
 import { StoreError } from '../ports'
 import type { Identity } from '../ports'
 
-/** Hex digits of the network id: 64 bits tell the networks of one browser or machine apart. */
+/**
+ * How many hex digits of the network id the name includes. 64 bits are enough to distinguish the
+ * networks in one browser or on one machine.
+ */
 const NETWORK_ID_DIGITS = 16
 
-/** @throws StoreError 'damaged' when the stored genesis is none */
+/** @throws StoreError 'damaged' if the stored genesis cannot be decoded */
 export function markName(genesis: Uint8Array, identity: Identity): string {
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) throw new StoreError('damaged', 'The stored genesis cannot be read. Erase this agent’s data and start anew.')

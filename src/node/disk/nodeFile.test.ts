@@ -23,7 +23,10 @@ const newcomer = { secretKey: new Uint8Array(32).fill(3), name: 'Newcomer' }
 const random = new Uint8Array(SEAL_RANDOM_BYTES).fill(5)
 const read = (bytes: Uint8Array, passphrase: string | null = null) => readNodeFile(bytes, passphrase, verifier, TEST_TIME)
 
-/** A store as a node leaves it: a snapshot, some final blocks above it, and promises. */
+/**
+ * Builds a store like that of a stopped node, with a snapshot, some final blocks above it and one
+ * vote record.
+ */
 async function grown(heights: number, between: (table: NodeTable) => void = () => undefined): Promise<NodeStore> {
   const verify = createSyncVerifier({ cache: new VerificationCache(), fast })
   const parameters = { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey }
@@ -63,13 +66,13 @@ async function contents(bytes: Uint8Array, passphrase: string | null = null): Pr
   return file.value
 }
 
-describe('a whole node as a file', () => {
-  it('asks a running node to retry while its key has signed above the final block', async () => {
+describe('node export and import', () => {
+  it('asks the caller to retry while a running node has signed above the final block', async () => {
     expect(await exportNode(store, { kind: 'plain' }, true)).toMatchObject({ ok: false, code: 'unsettled' })
     expect(await exportNode(store, { kind: 'none' }, true)).toMatchObject({ ok: true })
   })
 
-  it('comes back in an empty store: same chain and state, the snapshot included, without the key when none was wished', async () => {
+  it('restores the chain and snapshot into an empty store, without the key if it was not exported', async () => {
     const target = new MemoryStore()
     expect(await keepNode(target, await contents(await exported()), () => newcomer)).toEqual(newcomer)
     const [before, after] = [await store.load(), await target.load()]
@@ -79,7 +82,7 @@ describe('a whole node as a file', () => {
     expect(after?.certificates.at(-1)).toEqual(before?.certificates.at(-1))
   })
 
-  it('with the key, a node continues as that agent and is bound by its votes (R6)', async () => {
+  it('restores the key together with its vote records, which prevent a conflicting vote (R6)', async () => {
     const target = new MemoryStore()
     expect(await keepNode(target, await contents(await exported({ kind: 'plain' })), () => newcomer)).toEqual(identity)
     const [vote] = (await store.load())!.votes
@@ -87,7 +90,7 @@ describe('a whole node as a file', () => {
     expect(await target.castVote({ ...vote!, kind: 'finalise' }, [])).toEqual({ ok: true })
   })
 
-  it('refuses an unfinalised block whose signature is wrong', async () => {
+  it('rejects an unfinalised block whose signature is invalid', async () => {
     const forged = await grown(3)
     const last = (await forged.load())!.blocks.at(-1)!
     const block = decodeChecked(Block, last.bytes)
@@ -98,7 +101,7 @@ describe('a whole node as a file', () => {
     expect(file.ok && (await read(file.value))).toMatchObject({ code: 'bad-chain' })
   })
 
-  it('with the key but without its votes, a node keeps silent up to its highest promise (R6)', async () => {
+  it('abstains up to the signing watermark if the key is imported without its vote records (R6)', async () => {
     const medium = new MemoryMedium()
     const target = new MemoryStore(medium)
     expect(await keepNode(target, { ...(await contents(await exported({ kind: 'plain' }))), votes: null }, () => newcomer)).toEqual(identity)
@@ -110,7 +113,7 @@ describe('a whole node as a file', () => {
     expect(await again.castVote({ kind: 'notarise', height: promised.height + 1, hash: 'cc', parent: 'bb' }, [])).toEqual({ ok: true })
   })
 
-  it('under a passphrase the key is not in the file in the open, and comes back with the passphrase alone (T085)', { tags: 'slow' }, async () => {
+  it('encrypts the key in the file and restores it only with the right passphrase', { tags: 'slow' }, async () => {
     const file = await exported({ kind: 'sealed', passphrase: 'correct horse', random })
     expect(Buffer.from(file).includes('secretKey')).toBe(false)
     expect(Buffer.from(await exported({ kind: 'plain' })).includes('secretKey')).toBe(true)
@@ -119,12 +122,13 @@ describe('a whole node as a file', () => {
     expect((await contents(file, 'correct horse')).key?.identity).toEqual(identity)
   })
 
-  it('changed anywhere it is refused with a code, and nothing is taken from it', { tags: 'slow' }, async () => {
+  it('rejects a corrupted byte anywhere in the file, unless the import does not depend on it', { tags: 'slow' }, async () => {
     const file = await exported()
     expect(await read(new Uint8Array(0))).toMatchObject({ code: 'not-a-node-file' })
     expect(await read(file.slice(0, -10))).toMatchObject({ ok: false })
     const codes = new Set<string>()
-    // Every record is met several times: the file is some hundred kilobytes.
+    // The file has a few hundred kilobytes, so this many samples hit every kind of record several
+    // times.
     const steps = 300
     for (let i = 0; i < steps; i++) {
       const at = Math.floor(((i + 0.5) * file.length) / steps)
@@ -132,7 +136,8 @@ describe('a whole node as a file', () => {
       changed[at]! ^= 0x10
       const result = await read(changed)
       if (result.ok) {
-        // Only what is taken nowhere may pass: the time of the snapshot, and certificates that nothing here can check.
+        // Corruption may go undetected only in the snapshot's timestamp and in certificates that
+        // the import cannot verify and skips.
         expect(result.value.final).toEqual((await store.load())!.final)
         expect(result.value.networkId).toBe((await contents(file)).networkId)
       } else codes.add(result.code)
@@ -140,7 +145,7 @@ describe('a whole node as a file', () => {
     expect([...codes]).toEqual(expect.arrayContaining(['bad-chain', 'bad-certificate']))
   })
 
-  it('a chain without its last certificate, or with a forged one, is refused', async () => {
+  it('rejects a chain whose last certificate is missing or forged', async () => {
     const { batch } = await contents(await exported())
     const forge = async (change: (certificates: typeof batch.certificates) => typeof batch.certificates) => {
       const forged = new MemoryStore()
@@ -158,7 +163,7 @@ describe('a whole node as a file', () => {
     expect(await forge(broken)).toMatchObject({ code: 'bad-certificate' })
   })
 
-  it('never moves a store back, and takes nothing of another network', async () => {
+  it('never lowers the final height of a store, and rejects a file from another network', async () => {
     const file = await contents(await exported())
     const target = new MemoryStore()
     await target.init(file.genesis)
@@ -171,12 +176,13 @@ describe('a whole node as a file', () => {
     expect(await other.load()).toMatchObject({ blocks: [], final: { height: 0 } })
   })
 
-  it('holds an anchor, and what was made final by the set that it names before a block carried it', async () => {
+  it('imports a chain with blocks that a recovery checkpoint’s validator set finalised before a block included the checkpoint', async () => {
     const anchored = await grown(24, table => {
       table.run(13_000)
       table.cut(1)
       table.cut(2)
-      // The block after the anchored one is under way already, and the next one carries the anchor.
+      // The block after the checkpoint's target is already in progress, so the block after that
+      // includes the checkpoint.
       table.run(21_500)
       table.submit(0, { kind: 'reanchor' })
       table.run(10_000)
@@ -185,13 +191,13 @@ describe('a whole node as a file', () => {
     expect(file.ok && (await read(file.value))).toMatchObject({ ok: true, value: { final: (await anchored.load())!.final } })
   })
 
-  it('of a store that knows no network there is none', async () => {
+  it('fails to export a store that has no network', async () => {
     expect(await exportNode(new MemoryStore(), { kind: 'none' })).toMatchObject({ code: 'empty' })
   })
 })
 
-describe('the imported node', () => {
-  it('opens, and stands where the exported one stood (S8)', async () => {
+describe('an imported node', () => {
+  it('opens at the same final block and state root as the exported node (S8)', async () => {
     const target = new MemoryStore()
     await keepNode(target, await contents(await exported()), () => newcomer)
     const genesis = decodeGenesis((await store.load())!.genesis)

@@ -1,6 +1,12 @@
 /**
- * A whole node as one file: genesis, the newest snapshot with its chunks, the final chain from there on with its certificates, and, if wished, the key with what it
- * has promised (R6), under a passphrase if wished. Read back it is believed in nothing: states by their roots, blocks by replay, the end by its certificate.
+ * Exports a whole node to one file, and verifies and imports such a file.
+ *
+ * The file holds the genesis, the newest snapshot with its chunks, and the final blocks and
+ * certificates from that snapshot on. It can also hold the key and its signing history (R6),
+ * optionally encrypted with a passphrase.
+ *
+ * An import trusts nothing in the file. It checks states against their roots, replays the blocks,
+ * and verifies the certificate of the last block.
  */
 import { concat, equalBytes, fromHex, fromUtf8, toHex, utf8 } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -30,11 +36,14 @@ import { EMPTY_BATCH } from '../ports'
 import { storedIdentity } from './storedIdentity'
 import type { CommitBatch, Identity, NodeStore, PromiseMark, SealedKey, Stored, StoredBlock, StoredCertificate } from '../ports'
 
-/** The first bytes of every such file; the digit is the version of its format. */
+/** The first bytes of every node file. The digit is the format version. */
 const MAGIC = utf8('quorumble-node-1\n')
-/** Largest file of a whole node that is read: more would not fit into a tab's memory twice. */
+/** The maximum size of a node file. A tab cannot hold two copies of a larger one in memory. */
 export const MAX_NODE_FILE_BYTES = 256 * 1024 * 1024
-/** Of each kind of record: 2^20 blocks are more than such a file holds. */
+/**
+ * The maximum number of records of each kind. A file of the maximum size holds fewer than 2^20
+ * blocks.
+ */
 const MAX_RECORDS = 1_048_576
 
 const U8 = new UintNumberType(1)
@@ -56,42 +65,52 @@ const FileSnapshot = new ContainerType({
 const NodeFile = new ContainerType({
   genesis: Bytes,
   finalHeight: U32,
-  /** Empty before the first block. */
+  /** Empty if no block is final yet. */
   finalHash: Bytes,
-  /** One, or none. */
+  /** Holds one snapshot or none. */
   snapshot: new ListCompositeType(FileSnapshot, 1),
   blocks: new ListCompositeType(FileBlock, MAX_RECORDS),
   certificates: new ListCompositeType(FileCertificate, MAX_RECORDS),
   keyKind: U8,
-  /** The key file's text, if any. A zero byte and what was in flight (inFlight.ts) may follow. */
+  /**
+   * The text of the key file, if there is one. A zero byte and the unfinalised data (see
+   * inFlight.ts) may follow.
+   */
   key: Bytes
 })
 type NodeFile = ValueOf<typeof NodeFile>
 
-/** What `keyKind` says: these are in files. */
+/** The values of `keyKind`. They are part of the file format and must not change. */
 const KEY_NONE = 0
 const KEY_PLAIN = 1
 const KEY_SEALED = 2
 
-/** How a key goes into the file. */
+/** Whether an export omits the key, includes it unencrypted, or encrypts it. */
 export type KeyChoice = { kind: 'none' } | { kind: 'plain' } | { kind: 'sealed'; passphrase: string; random: Uint8Array }
 
-/** What a file holds, checked. */
+/** The verified contents of a node file. */
 export interface NodeContents {
   networkId: string
   genesis: Uint8Array
   final: { height: number; hash: string }
-  /** All that is to be kept of the chain, as one step. */
+  /** The chain data to store, as one atomic batch. */
   batch: CommitBatch
-  /** Null: the file holds none. */
+  /** Null if the file has no key. */
   key: KeyFile | null
-  /** Everything that the key has signed above the final block, or null if the file does not say. */
+  /**
+   * Everything that the key has signed above the final block, or null if the file does not record
+   * it.
+   */
   votes: InFlight['votes']
 }
 
 /**
- * @param isRunning the caller can retry. A file written between two blocks is readable by earlier releases too
- * @returns `empty` when the store holds no network yet, `unsettled` when a running node is to be asked again in a moment; rejects with StoreError
+ * Encodes the contents of a store as a node file.
+ * @param isRunning true if the node is running, so that the caller can retry until no block is in
+ *   progress; earlier releases can also read a file written at such a moment
+ * @returns the error `empty` if the store holds no network yet, or `unsettled` if the caller should
+ *   retry shortly
+ * @throws StoreError
  */
 export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning = false): Promise<Result<Uint8Array>> {
   const before = await store.promised()
@@ -100,7 +119,8 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
   const { final, snapshot } = stored
   const promised = await store.promised()
   if (isRunning && choice.kind !== 'none' && promised.height > final.height) return fail('unsettled', 'A block is under way.')
-  // The rows are the whole truth only if the key signed nothing meanwhile and has no closed heights.
+  // The vote records are complete only if the key signed nothing during the load and no height
+  // above the final block is closed.
   const hasAllVotes = choice.kind !== 'none' && before.promises === promised.promises && (await store.closedUpTo()) <= final.height
   const file: NodeFile = {
     genesis: stored.genesis,
@@ -132,7 +152,7 @@ export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning 
   return ok(bytes)
 }
 
-/** Ascending; siblings that did not become final stay behind. */
+/** Returns the final blocks in ascending height, without siblings that were not finalised. */
 function finalChain({ final, blocks }: Stored): StoredBlock[] {
   const byHash = new Map(blocks.map(block => [block.hash, block]))
   const chain: StoredBlock[] = []
@@ -163,10 +183,12 @@ async function keyPart(
 }
 
 /**
- * Reads and checks a file; writes nothing.
- * @param passphrase null: none was given
- * @returns `not-a-node-file`, `too-large`, `malformed`, `not-canonical`, `bad-genesis`, `needs-passphrase`, `wrong-passphrase`, `bad-key`, `bad-chain` (a root, hash or
- * link does not hold), `bad-certificate` (no quorum stands behind the last block)
+ * Parses and verifies a node file without writing anything.
+ * @param passphrase null if the user gave none
+ * @returns the contents, or one of the errors `not-a-node-file`, `too-large`, `malformed`,
+ *   `not-canonical`, `bad-genesis`, `needs-passphrase`, `wrong-passphrase`, `bad-key`, `bad-chain`
+ *   (a root, hash or parent link is wrong) and `bad-certificate` (a certificate is invalid, or the
+ *   last block has none)
  */
 export async function readNodeFile(bytes: Uint8Array, passphrase: string | null, verifier: AsyncVerifier, now: number): Promise<Result<NodeContents>> {
   if (bytes.length > MAX_NODE_FILE_BYTES) return fail('too-large', `The file is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB.`)
@@ -184,7 +206,7 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   const inFlight = end < 0 ? ok(NOTHING_IN_FLIGHT) : await checkInFlight(keyBytes.value.slice(end + 1), genesis.value, stored.final, verifier)
   if (!inFlight.ok) return inFlight
   const { blocks, checkpoint, votes } = inFlight.value
-  // Nothing is signed with it: the file holds no promises.
+  // The core is opened only to replay the chain and signs nothing, so a placeholder key is enough.
   const signer = createSigner(key.value?.identity.secretKey ?? new Uint8Array(32).fill(1))
   const broken = checkChain(networkIdOf(genesis.value), stored)
   if (broken !== null) return broken
@@ -241,7 +263,10 @@ function storedIn({ genesis, finalHeight, finalHash, snapshot, blocks, certifica
   }
 }
 
-/** One block for each height from the snapshot (or the first) to the final one, each on the one before, each under its own name. */
+/**
+ * Checks that there is exactly one block per height from the snapshot (or height 1) to the final
+ * block, that each block links to the previous one, and that each matches its recorded hash.
+ */
 function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored): Failure | null {
   if (final.height === 0) return blocks.length === 0 && snapshot === null ? null : fail('bad-chain', 'The file names no final block.')
   const from = snapshot?.height ?? 1
@@ -259,8 +284,11 @@ function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored):
 }
 
 /**
- * The validator set of a height, as the states on the chain name it. A snapshot that is the last of its epoch names the sets after it only; the first of these stands in
- * for its own: where the two differ the file is refused, and one of a block later is not.
+ * Returns the validator set of a height, as recorded in the chain's states.
+ *
+ * A snapshot at the last height of an epoch records only the sets of later epochs, so the first of
+ * those is used in place of its own. If the two sets differ, the file is rejected, although an
+ * export made one block later would be accepted.
  */
 function setOf({ tree, genesis }: NodeCore, height: number): ValidatorSet | null {
   const epoch = epochOf(height, genesis.epochLength)
@@ -271,7 +299,10 @@ function setOf({ tree, genesis }: NodeCore, height: number): ValidatorSet | null
   return tree.at(height)[0]?.state?.sets[0] ?? null
 }
 
-/** What an anchor says of the heights up to the block that carries it: no state before that one names its set. */
+/**
+ * The validator set that a recovery checkpoint assigns to the heights between its target and the
+ * block that includes it. No earlier state records this set.
+ */
 interface AnchoredHeights {
   above: number
   upTo: number
@@ -292,8 +323,9 @@ function anchoredHeights({ blocks }: Stored, genesis: Genesis): AnchoredHeights[
 }
 
 /**
- * Checks each certificate against the set that the chain names, and skips those whose set is unknown.
- * @returns those that hold
+ * Verifies each certificate against the validator set of its height, and skips those whose set is
+ * unknown.
+ * @returns the verified certificates, or the error `bad-certificate`
  */
 async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncVerifier): Promise<Result<StoredCertificate[]>> {
   const { certificates } = chain
@@ -323,7 +355,8 @@ function batchOf({ final, snapshot, blocks, certificates }: Stored): CommitBatch
     certificates,
     final: final.height === 0 ? null : final,
     snapshot: snapshot === null ? null : { snapshot: withoutChunks(snapshot), chunks },
-    // Between what was here and the snapshot heights may be missing; peers are served from the snapshot on.
+    // There may be a gap between the store's existing blocks and the snapshot, so the node serves
+    // peers only from the snapshot on.
     pruneBelow: snapshot?.height ?? 0
   }
 }
@@ -333,10 +366,15 @@ function withoutChunks({ height, hash, stateRoot, at, manifest, chunkRoots }: No
 }
 
 /**
- * Keeps what was read in a store of the same network that no node runs on. The chain is one step, and only ever moves forward; then the key, if the file holds one.
- * @param fresh the key of an empty store when the file holds none
- * @param protect how a key out of the file lies in this store; null: in the open
- * @returns who this store's agent is now; rejects with StoreError, and what was here before is still here
+ * Writes the verified contents of a node file to a store. The store must be empty or belong to the
+ * same network, and no node may be running on it.
+ *
+ * The chain is written first, atomically, and the final height never decreases. The key is written
+ * afterwards, if the file has one.
+ * @param createIdentity creates a key if neither the store nor the file has one
+ * @param protect encrypts the imported key, or returns null to store it unencrypted
+ * @returns the store's identity after the import
+ * @throws StoreError, in which case the existing data is not lost
  */
 export async function keepNode(
   store: NodeStore,
@@ -351,7 +389,7 @@ export async function keepNode(
   if (key === null) return present
   const isSameKey = equalBytes(present.secretKey, key.identity.secretKey)
   if (isSameKey && key.promised?.networkId === contents.networkId && (await restoreVotes(store, contents.votes, key.promised.height))) return present
-  // Without its votes, the key must stay silent at every height where it may have signed.
+  // Without its vote records, the key must abstain at every height where it may have signed.
   const silence: PromiseMark = silenceOf(key, contents.networkId, contents.final.height)
   await store.replaceIdentity(key.identity, silence, protect(key.identity))
   return key.identity

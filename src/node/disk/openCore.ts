@@ -1,4 +1,4 @@
-/** The core of a full node, with the chain that its disk holds. */
+/** The options for opening the core of a full node on its stored chain. */
 import type { RecoveryMode } from '../../core/consensus/recoveryMode'
 import { createSigner } from '../../core/crypto/ed25519'
 import type { FastSign } from '../../core/crypto/ed25519'
@@ -13,22 +13,25 @@ import type { KeptChain } from './keptChain'
 export interface CoreOptions {
   store: NodeStore
   identity: Identity
-  /** Encoded; already in the store, or to be put there. */
+  /** The encoded genesis. It is written to the store if the store is empty. */
   genesis: Uint8Array
   role: 'full' | 'archive'
   fastSign?: FastSign
-  /** R8, where the family asks for one; left out: the key's own (core/taste). */
+  /**
+   * Used by families that delay votes by taste (R8). Defaults to the personality derived from the
+   * key.
+   */
   personality?: Personality
-  /** As NodeOptions has them. */
+  /** This option and the next two have the same meaning as in NodeOptions. */
   anchorAfterMs?: number | null
   recovery?: RecoveryMode
   renewsRules?: boolean
 }
 
-/** What a node began with. */
+/** The inputs with which a core was opened, so that a recording can reproduce the start. */
 export interface Opening {
   type: 'open'
-  /** Encoded. */
+  /** The encoded genesis. */
   genesis: Uint8Array
   name: string
   personality: Personality
@@ -36,16 +39,17 @@ export interface Opening {
   anchorAfterMs: number | null | undefined
   recovery: RecoveryMode | undefined
   renewsRules: boolean
-  /** Encoded. */
+  /** The encoded state headers. */
   stateHeaders: readonly Uint8Array[]
   stored: Stored | null
 }
 
 /**
- * A stored chain that does not hold together is let go: a disk is a cache, and peers have the rest.
- * Rejects with `StoreError` when the store cannot be read, and when the genesis is none.
- * @param say what was done about the chain
- * @param read what the store holds, where the start has read it for the genesis
+ * Opens the core of a full node. If the stored chain is inconsistent, it is discarded, because
+ * peers can supply it again.
+ * @param warn receives a message for the user if the chain was discarded
+ * @param preloaded the stored chain, if the caller has already loaded it to get the genesis
+ * @throws StoreError if the store cannot be read, or Error if the genesis is invalid
  */
 export async function openCore(
   { store, identity, genesis, role, fastSign, personality: wanted, anchorAfterMs, recovery, renewsRules = false }: CoreOptions,

@@ -1,4 +1,7 @@
-/** From what the store held to a block tree: the snapshot or genesis as its root, the stored blocks on top, executed up to the stored final one. */
+/**
+ * Rebuilds the block tree from stored data. The snapshot or the genesis becomes the root, and the
+ * stored blocks are added and executed up to the final one.
+ */
 import { toHex } from '../../core/bytes'
 import { alwaysWanted, BlockTree, genesisHeader, hashBytesOf, rootEntry } from '../../core/chain/blockTree'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -11,13 +14,16 @@ import { joinState } from '../../core/state/chunks'
 import { StateIndex } from '../../core/state/worldState'
 import type { Stored } from '../ports'
 
-/** The stored chain does not hold together. */
+/** Thrown when the stored chain is inconsistent. */
 export class DamagedStore extends Error {}
 
-/** How the rows of a disk become values. Who restores many disks that hold the same ones remembers them. */
+/**
+ * Decodes stored blocks and states. A caller that restores many stores with the same rows can pass
+ * caching decoders instead.
+ */
 const READERS = { block: (bytes: Uint8Array) => decode(Block, bytes), state: joinState }
 
-/** @throws DamagedStore when the stored chain cannot be replayed */
+/** @throws DamagedStoreError if the stored chain cannot be replayed */
 export function restoreTree(rules: ChainRules, stored: Stored | null, read = READERS): BlockTree {
   const blocks = (stored?.blocks ?? []).map(({ bytes }) => {
     const block = read.block(bytes)

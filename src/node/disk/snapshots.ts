@@ -1,8 +1,10 @@
 /**
- * What this node keeps of past states, for its own next start and for peers that fetch a state: snapshots, each with the state header that certifies it.
+ * Takes and serves state snapshots, each with the state header that certifies it. The node uses
+ * them to restart, and peers use them for state sync.
  *
- * A state is immutable, so a snapshot is a pointer: blocks go on while its parts are written, a slice at each turn. A state header needs a certificate for its block or for one shortly above
- * it; a block of which a snapshot is due waits here until one has come.
+ * States are immutable, so a snapshot only holds a reference and the chain can advance while its
+ * chunks are written in slices. A state header needs a certificate for its block or a close
+ * descendant, so a block that is due for a snapshot waits here until such a certificate arrives.
  */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -22,30 +24,40 @@ import type { Desk } from '../desk'
 import { EMPTY_BATCH, KEPT_SNAPSHOTS } from '../ports'
 import type { Stored, StoredChunk, StoredSnapshot } from '../ports'
 
-/** Final blocks between two snapshots: replaying so many at a start takes well under a second. All nodes take them at the same heights, so that any of them has the parts that another one names. */
+/**
+ * The number of final blocks between snapshots. Replaying this many at start-up takes well under a
+ * second. All nodes take snapshots at the same heights, so any node can serve the chunks in another
+ * node's manifest.
+ */
 export const SNAPSHOT_EVERY = 64
-/** Chunks written in one turn: a few milliseconds, also where the first snapshot of a large state holds thousands. */
+/**
+ * The number of chunks encoded per slice. This limits a slice to a few milliseconds, even if the
+ * first snapshot of a large state has thousands of chunks.
+ */
 const CHUNKS_PER_TURN = 64
 
-/** A final block whose state header waits for a certificate. */
+/** A final block that needs a certificate before its state header can be built. */
 interface Waiting {
   entry: BlockEntry
   state: WorldState
-  /** Headers of the final blocks above it, ascending. */
+  /** The headers of the final blocks above this one, in ascending height. */
   descendants: Header[]
 }
 
-/** A snapshot that can be served. */
+/** A snapshot that the node can serve to peers. */
 interface Kept {
   entry: BlockEntry
   state: WorldState
   manifest: StateManifest
-  /** Null: no certificate came near it. It is good for an own start, and for nobody else. */
+  /**
+   * Null if no close enough certificate arrived. The node can restart from such a snapshot, but
+   * peers cannot verify it.
+   */
   header: StateHeader | null
   places: ReadonlyMap<string, ChunkPlace>
 }
 
-/** A snapshot on its way to the disk. */
+/** A snapshot that is being written. */
 interface Job {
   kept: Kept
   left: ChunkPlace[]
@@ -54,12 +66,12 @@ interface Job {
 
 export class Snapshots {
   readonly network: LightNetwork
-  /** On the disk, newest first. */
+  /** The stored snapshots, newest first. */
   #kept: Kept[] = []
   #waiting: Waiting[] = []
   #job: Job | null = null
 
-  /** @param prunes blocks below the oldest kept snapshot are removed (role `full`) */
+  /** @param prunes whether to delete blocks below the oldest retained snapshot (role `full`) */
   constructor(
     readonly desk: Desk,
     readonly prunes: boolean,
@@ -70,7 +82,10 @@ export class Snapshots {
     if (entry?.state != null) this.#kept = [keptOf(entry, entry.state, this.#certifiedBy(entry, entry.state, stored!))]
   }
 
-  /** The state header of a block that was read back, if a certificate of one of its next descendants was stored. */
+  /**
+   * Rebuilds the state header of a restored block, if the store has a certificate for that block or
+   * a close descendant.
+   */
   #certifiedBy(entry: BlockEntry, state: WorldState, stored: Stored): StateHeader | null {
     for (const { kind, hash, bytes } of stored.certificates) {
       const last = kind === 'finalise' ? this.desk.tree.get(hash) : undefined
@@ -83,15 +98,22 @@ export class Snapshots {
     return null
   }
 
-  /** Null when the certificate is not for a height whose set this state names. */
+  /**
+   * Builds a state header. Returns null if the state does not record the validator set for the
+   * certificate's height.
+   */
   #certify(entry: BlockEntry, state: WorldState, descendants: readonly Header[], certificate: Certificate): StateHeader | null {
     const header = makeStateHeader(entry.header, state, certificate, descendants)
     return inspectStateHeader(this.network, header).ok ? header : null
   }
 
-  // ----------------------------------------------------------------------------------------------------------------- new ones
+  // ------------------------------------------------------------------------------ Taking snapshots
 
-  /** These blocks have become final, the last of them by this certificate; null where an anchor made it final. */
+  /**
+   * Records newly finalised blocks and starts a snapshot if one is due.
+   * @param certificate the certificate of the last block, or null if a recovery checkpoint
+   *   finalised it
+   */
   note(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     for (const entry of finals) {
       for (const { descendants } of this.#waiting) descendants.push(entry.header)
@@ -107,18 +129,22 @@ export class Snapshots {
   }
 
   #begin(kept: Kept): void {
-    // One at a time: where writing is slower than the chain, the next one is taken at the height after.
+    // Only one snapshot is written at a time. If writing is slower than the chain, this snapshot is
+    // skipped.
     if (this.#job !== null) return
     const onDisk = new Set(this.#kept.flatMap(({ places }) => [...places.keys()]))
     this.#job = { kept, left: [...kept.places.values()].filter(({ root }) => !onDisk.has(root)), chunks: [] }
   }
 
-  /** A snapshot is being written. */
+  /** Whether a snapshot is being written. */
   get busy(): boolean {
     return this.#job !== null
   }
 
-  /** Writes a slice of the snapshot that is being taken, if one is. @returns whether that was the last one, and the snapshot goes to the disk */
+  /**
+   * Encodes the next slice of the snapshot in progress, if there is one.
+   * @returns true if that was the last slice and the snapshot has been queued for storage
+   */
   work(now: number): boolean {
     const job = this.#job
     if (job === null) return false
@@ -131,14 +157,18 @@ export class Snapshots {
     return true
   }
 
-  /** Up to the oldest kept snapshot: who is less far behind catches up block by block, who is further fetches the state. */
+  /**
+   * Returns the height of the oldest retained snapshot, or 0 to prune nothing. Peers above that
+   * height catch up block by block, and peers below it use state sync.
+   */
   #pruneBelow(): number {
     return this.prunes && this.#kept.length === KEPT_SNAPSHOTS ? this.#kept.at(-1)!.entry.height : 0
   }
 
   /**
-   * This node has taken over a state from peers: it goes to the disk as its newest snapshot, together with its block and the headers that certify it.
-   * @param kept roots of chunks that are on the disk already
+   * Stores a state downloaded from peers as the newest snapshot, together with its block and
+   * certificate.
+   * @param storedRoots the roots of the chunks that are already stored
    */
   adopt(entry: BlockEntry, { state, header }: SyncOutcome, kept: ReadonlySet<string>, removeBlocks: string[], now: number): void {
     const own = keptOf(entry, state, header)
@@ -165,9 +195,9 @@ export class Snapshots {
     })
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ serving
+  // ----------------------------------------------------------------------------- Serving snapshots
 
-  /** The newest snapshot above this height that somebody else can check. */
+  /** Returns the newest snapshot above this height that a peer can verify. */
   newest(above: number): { header: StateHeader; entry: BlockEntry; manifest: Uint8Array } | null {
     for (const { header, entry, manifest } of this.#kept) if (header !== null && entry.height > above) return { header, entry, manifest: manifest.bytes }
     return null
@@ -182,7 +212,10 @@ export class Snapshots {
   }
 }
 
-/** First heights of a span, so that the state names the set of its own height wherever the span is a whole number of epochs. */
+/**
+ * Snapshots are due at the first height of each interval. If the interval is a whole number of
+ * epochs, the state then records the validator set of its own height.
+ */
 function isDue(height: number): boolean {
   return height > 1 && (height - 1) % SNAPSHOT_EVERY === 0
 }

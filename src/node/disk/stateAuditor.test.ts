@@ -3,8 +3,11 @@ import { toHex } from '../../core/bytes'
 import { Room } from '../../core/testing/room'
 import { StateAuditor } from './stateAuditor'
 
-describe('the node looks after its own state (T084)', () => {
-  /** A clock that moves on by two at every look, so that a slice has few steps. */
+describe('StateAuditor', () => {
+  /**
+   * Creates an auditor whose clock advances by 2 ms on every read, so that each slice has only a
+   * few steps.
+   */
   function auditor() {
     let now = 0
     const alarms: string[] = []
@@ -18,7 +21,7 @@ describe('the node looks after its own state (T084)', () => {
     return slices
   }
 
-  it('in slices, every so many final blocks, and without a word as long as all is well', () => {
+  it('audits in slices at intervals of final blocks, and raises no alarm for a correct state', () => {
     const room = new Room(60)
     const { auditor: own, alarms } = auditor()
     let slices = 0
@@ -34,7 +37,7 @@ describe('the node looks after its own state (T084)', () => {
     expect(alarms).toEqual([])
   })
 
-  it('an alarm with both roots when the state is not what a quorum has signed', () => {
+  it('raises an alarm with both roots when the state does not match the signed header', () => {
     const room = new Room(4)
     const { auditor: own, alarms } = auditor()
     const header = { ...room.tip.header, stateRoot: new Uint8Array(32) }

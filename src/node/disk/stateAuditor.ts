@@ -1,22 +1,25 @@
 /**
- * Looks after the node's own state in the background: every so many final blocks the root is computed once more from the records, in slices short enough that nobody
- * waits for them, and held against the header that a quorum has signed. A difference means that memory or code is broken: the node says so and does not hide it.
+ * Audits the node's own state in the background.
+ *
+ * At regular intervals the auditor recomputes the state root from the records and compares it with
+ * the header that a quorum signed. It works in short slices so that it does not block the node. A
+ * mismatch means corrupt memory or a bug, and is reported to the user.
  */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { recomputeRoot } from '../../core/state/recompute'
 import type { ValidationView } from '../../bridge/views'
 
-/** Final blocks from one look to the next: a minute of a playground. */
+/** The number of final blocks between audits, which is about a minute in a playground room. */
 const VALIDATE_EVERY_BLOCKS = 32
-/** How long one slice may take, ms. One step more than this is a millisecond or two. */
+/** The time budget of one slice. The last step may exceed it by a millisecond or two. */
 const SLICE_MS = 8
 
 export class StateAuditor {
   #work: { height: number; expected: string; steps: Generator<void, Uint8Array> } | null = null
   #view: ValidationView = { checkedHeight: null, checks: 0, mismatch: null }
 
-  /** @param alarm told once per difference */
+  /** @param alarm called once for each mismatch */
   constructor(
     private readonly now: () => number,
     private readonly alarm: (text: string) => void
@@ -26,7 +29,10 @@ export class StateAuditor {
     return this.#view
   }
 
-  /** One slice. @param final the newest final block */
+  /**
+   * Runs one slice of the audit.
+   * @param final the newest final block
+   */
   step(final: BlockEntry): void {
     const due = this.#view.checkedHeight === null || final.height >= this.#view.checkedHeight + VALIDATE_EVERY_BLOCKS
     if (this.#work === null && due && final.state !== null)

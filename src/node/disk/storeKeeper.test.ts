@@ -36,15 +36,15 @@ function setUp(store: NodeStore, keepsAll = false) {
   return { keeper, said, retry, timers }
 }
 
-describe('StoreKeeper', () => {
-  it('does not claim that data is in memory only before the store has said so', async () => {
+describe('StoreWriter', () => {
+  it('does not report in-memory storage until the store confirms it', async () => {
     const { keeper } = setUp(new MemoryStore())
     expect(keeper.view(CACHE).kind).not.toBe('memory')
     await keeper.measure()
     expect(keeper.view(CACHE).kind).toBe('memory')
   })
 
-  it('prunes a full disk down to the newest snapshot by itself, says so, and writes on without losing a block (T087)', async () => {
+  it('prunes a full disk up to the newest snapshot, warns the user and loses no new block', async () => {
     const store = new MemoryStore(new MemoryMedium(1000))
     await store.init(new Uint8Array(1))
     const { keeper, said } = setUp(store)
@@ -60,7 +60,7 @@ describe('StoreKeeper', () => {
     expect(said[0]).toMatch(/full: \d+ blocks older than the newest snapshot were let go/)
   })
 
-  it('however many blocks come while the disk refuses, it is asked once at a time', async () => {
+  it('retries one write at a time, however many blocks arrive while the store is failing', async () => {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
     const asked = vi.fn(async (): Promise<never> => Promise.reject(new StoreError('unavailable', 'No.')))
@@ -84,7 +84,7 @@ describe('StoreKeeper', () => {
     expect((await store.load())?.final.height, 'the end is one more chance').toBe(5)
   })
 
-  /** A store that refuses the next calls by this name with these codes, one after the other. */
+  /** Sets up a store whose next calls to the named method fail with these error codes, in order. */
   async function refusing(name: 'castVote' | 'commit', ...codes: StoreError['code'][]) {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
@@ -96,7 +96,7 @@ describe('StoreKeeper', () => {
   }
   const row = (kind: VoteRow['kind'], height: number): VoteRow => ({ kind, height, hash: block(height).hash, parent: '00' })
 
-  it('a promise outlives a connection that the browser ended, and not one that stays closed', async () => {
+  it('retries a vote record after one closed connection and gives up after two in a row', async () => {
     for (const [codes, outcome] of [
       [['closed'], { ok: true }],
       [['closed', 'closed'], null]
@@ -109,7 +109,7 @@ describe('StoreKeeper', () => {
     }
   })
 
-  it('a finalisation is not promised before the certificate that it rests on is written', async () => {
+  it('does not store a finalise vote before the batch queued ahead of it', async () => {
     const { store, keeper, timers } = await refusing('commit', 'unavailable', 'unavailable')
     keeper.commit(commit(1))
     await vi.waitFor(() => expect(keeper.sound).toBe(false))
@@ -123,7 +123,7 @@ describe('StoreKeeper', () => {
 
   const proof = { kind: 'notarise' as const, height: 2, hash: block(2).hash, bytes: new Uint8Array(3) }
 
-  it('R6: a finalisation and its certificate are one write, also when that is tried again', async () => {
+  it('R6: stores a finalise vote and its certificate in one transaction, including on a retry', async () => {
     const { store, keeper, timers } = await refusing('castVote', 'unavailable')
     keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
     const cast = keeper.castVote(row('finalise', 2), [])
@@ -134,7 +134,7 @@ describe('StoreKeeper', () => {
     expect(await store.certificate('notarise', 2)).toEqual(proof)
   })
 
-  it('a certificate that no finalisation follows is written by itself', async () => {
+  it('stores a certificate on its own if no finalise vote follows', async () => {
     const { store, keeper } = await refusing('commit')
     keeper.commit({ ...EMPTY_BATCH, certificates: [proof] })
     await vi.waitFor(async () => expect(await store.certificate('notarise', 2)).toEqual(proof))
@@ -143,7 +143,7 @@ describe('StoreKeeper', () => {
   it.each([
     [true, 12],
     [false, 2]
-  ])('looked at: %s, asks how full the disk is %i times a minute', async (isSeen, times) => {
+  ])('when UI visibility is %s, polls storage usage %i times a minute', async (isSeen, times) => {
     const store = new MemoryStore()
     const usage = vi.spyOn(store, 'usage')
     let now = 0
@@ -152,7 +152,7 @@ describe('StoreKeeper', () => {
     expect(usage).toHaveBeenCalledTimes(times)
   })
 
-  it('a disk without room for anything: abstains, names cause and remedy, tries again, and says when it is over', async () => {
+  it('abstains while the disk is full, reports the cause and remedy, retries, and reports recovery', async () => {
     const refusing = { on: true }
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
@@ -175,7 +175,7 @@ describe('StoreKeeper', () => {
     )
     refusing.on = false
     await retry()
-    // The very same promise, and the node goes on.
+    // The retry stores the same vote record, and the node continues.
     expect(await vote).toEqual({ ok: true })
     expect((await store.load())?.final.height).toBe(2)
     expect(keeper.sound).toBe(true)
@@ -183,7 +183,7 @@ describe('StoreKeeper', () => {
     expect(said).toEqual([expect.stringContaining('abstains'), expect.stringContaining('takes writes again')])
   })
 
-  it('stays within its budget by pruning below the snapshot; an archive keeps all', async () => {
+  it('prunes below the snapshot to stay within its budget, unless the node is an archive', async () => {
     for (const keepsAll of [false, true]) {
       const inner = new MemoryStore()
       await inner.init(new Uint8Array(1))
@@ -204,7 +204,7 @@ describe('StoreKeeper', () => {
     }
   })
 
-  it('lists snapshots with size and certificate (T055), and what the store found amiss', async () => {
+  it('lists snapshots with their size and certification, and reports each store finding once', async () => {
     const store = new MemoryStore()
     await store.init(new Uint8Array(1))
     const chunk = { root: 'cc', bytes: new Uint8Array(90) }

@@ -1,6 +1,8 @@
 /**
- * What a live node does about its disk: writes in order, tries again what was refused, makes room when it is full or over its budget, and says what is wrong with
- * cause and action. It decides nothing about the chain.
+ * Manages a running node's writes to its store.
+ *
+ * It writes batches in order, retries failed writes, prunes when the store is full or over budget,
+ * and reports errors with their cause and remedy. It makes no consensus decisions.
  */
 import type { Missing, StorageView } from '../../bridge/views'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
@@ -9,21 +11,35 @@ import { EMPTY_BATCH, StoreError } from '../ports'
 import type { CommitBatch, NodeStore, StoredBlock, StoredChunk, StoredSnapshot, StoreUsage } from '../ports'
 import { findingText, troubleText } from './troubles'
 
-/** Retry of a write that the store refused. */
+/** The delay before a failed write is retried. */
 const RETRY_MS = 2000
-/** Promises that wait for a disk that takes none: while it does, a round has a handful. */
+/**
+ * The maximum number of vote records that may wait for a failing store. Each round adds only a few.
+ */
 const MAX_WAITING_VOTES = 64
-/** Chunks of a state read back from the disk and checked in one go. */
+/** The number of state chunks that are read back and verified in one batch. */
 const CHUNKS_AT_ONCE = 32
-/** How often the store is asked how full it is. */
+/** How often the store's usage is polled. */
 const USAGE_EVERY_MS = 5000
-/** The same while nobody looks. Blocks can only go with a new snapshot, and each of those has the store asked at once. */
+/**
+ * The polling interval while the UI is hidden. Only a new snapshot allows more pruning, and every
+ * new snapshot triggers an immediate poll.
+ */
 const UNSEEN_USAGE_MS = 30_000
-/** What a node may take on a person's disk without being asked: some weeks of a busy room. */
+/**
+ * The disk space that a node may use without asking the user. It holds several weeks of a busy
+ * room.
+ */
 const BUDGET_BYTES = 300_000_000
-/** Part of what the browser gives the site that it may take: promises and the nodes of other tabs need room on a small disk, too. */
+/**
+ * The fraction of the site's browser quota that a node may use. The remainder is left for vote
+ * records and for nodes in other tabs.
+ */
 const BUDGET_SHARE = 0.5
-/** Prunes up to the newest snapshot: the store knows where that is. */
+/**
+ * A `pruneBelow` value that prunes everything below the newest snapshot, because the store caps it
+ * at that height.
+ */
 const ALL_BELOW_SNAPSHOT = Number.MAX_SAFE_INTEGER
 
 export interface StoreTeller {
@@ -38,24 +54,27 @@ export class StoreKeeper {
   #unwritten: CommitBatch[] = []
   #writing: Promise<void> = Promise.resolve()
   #isWriting = false
-  /** A refused write waits for its next try; what comes meanwhile waits behind it. */
+  /** True while a failed write waits for its retry. New batches queue behind it. */
   #isRetryDue = false
-  /** The last try to write was refused. */
+  /** Whether the last attempt to write a batch failed. */
   #isRefused = false
   #trouble: StoreError | null = null
   #stopped = false
   #waiting = 0
   #usageAt = 0
-  /** Only a disk can be slow to report its usage, so that is assumed until the first answer. */
+  /**
+   * Only disk-backed stores are slow to report their usage, so 'disk' is assumed until the first
+   * report.
+   */
   #usage: StoreUsage = { kind: 'disk', usedBytes: null, quotaBytes: null, persisted: null, blocks: 0, lowestBlock: 0 }
   #snapshots: StorageView['snapshots'] = []
   #prunedTo = 0
-  /** What the store has found amiss, as far as it was told. */
+  /** The store's findings that have already been reported. */
   readonly #findings: Missing[] = []
 
   /**
-   * @param clock its timers end with the node
-   * @param keepsAll an archive: pruned only when the disk is full
+   * @param clock a clock whose timers are cancelled when the node stops
+   * @param isArchive true if blocks are pruned only when the disk is full
    */
   constructor(
     private readonly store: NodeStore,
@@ -64,12 +83,16 @@ export class StoreKeeper {
     private readonly teller: StoreTeller
   ) {}
 
-  /** Has the last write been taken? While it has not, promises cannot be kept. */
+  /** Whether the last write succeeded. While it is false, vote records cannot be stored. */
   get sound(): boolean {
     return this.#trouble === null
   }
 
-  /** Begun at once, so that the disk takes it before a promise that comes after it. Bare certificates wait an instant: the finalisation that rests on them takes them along. */
+  /**
+   * Queues a batch and starts writing immediately, so that it is stored before any later vote
+   * record. A batch with only certificates waits one microtask, so that the finalise vote that
+   * depends on them can store them in the same transaction.
+   */
   commit(batch: CommitBatch): void {
     this.#unwritten.push(batch)
     if (isBareProof(batch)) void Promise.resolve().then(() => this.#begin())
@@ -81,16 +104,18 @@ export class StoreKeeper {
   }
 
   /**
-   * R6: the promise is durable before the signature leaves. One that the disk did not take is offered again, the very same one, which promises nothing else: a lone
-   * validator would stand still for ever if it gave up.
-   * @returns null: the store cannot say yes, so abstain
+   * Stores a vote record, which must be durable before the signature is sent (R6). A failed write
+   * is retried with the same record, which is safe. Giving up would stall a room with a single
+   * validator permanently.
+   * @returns null if the record could not be stored, in which case the node must abstain
    */
   async castVote(row: VoteRow, blocks: StoredBlock[]): Promise<VoteOutcome | null> {
     const takesProof = row.kind === 'finalise' && !this.#isWriting && !this.#isRefused && this.#unwritten.length === 1 && isBareProof(this.#unwritten[0]!)
     const proofs = takesProof ? this.#unwritten.pop()!.certificates : []
     let wasClosed = false
     for (;;) {
-      // A finalisation rests on the certificate that was handed over before it.
+      // A finalise vote depends on the certificate queued before it, so the queue must be written
+      // first.
       if (row.kind === 'finalise' && !(await this.#flushed())) {
         if (this.#waiting >= MAX_WAITING_VOTES || !(await this.#pause())) return null
         continue
@@ -101,7 +126,8 @@ export class StoreKeeper {
         return outcome
       } catch (error) {
         const { code } = this.#failed(error)
-        // A connection that the browser ended is there again at the next try; one that somebody else wants closed is not.
+        // A connection that the browser dropped is reopened on the next attempt. If it is closed
+        // twice in a row, it was closed deliberately.
         const isOver = code === 'damaged' || (code === 'closed' && wasClosed)
         wasClosed = code === 'closed'
         if (this.#waiting >= MAX_WAITING_VOTES || isOver || !(await this.#pause())) return null
@@ -109,7 +135,7 @@ export class StoreKeeper {
     }
   }
 
-  /** @returns false when the node has ended */
+  /** @returns false if the node has stopped */
   async #pause(): Promise<boolean> {
     if (this.#stopped) return false
     this.#waiting++
@@ -118,7 +144,10 @@ export class StoreKeeper {
     return true
   }
 
-  /** Parts of a state that is being fetched. @returns false: they were not kept, and have to be fetched again after a reload */
+  /**
+   * Stores chunks of a state that is being downloaded.
+   * @returns false if they were not stored and must be downloaded again after a reload
+   */
   async keepChunks(chunks: readonly StoredChunk[]): Promise<boolean> {
     try {
       await this.#withRoom(() => this.store.keepChunks([...chunks]))
@@ -131,8 +160,8 @@ export class StoreKeeper {
   }
 
   /**
-   * What an interrupted sync has left of these parts, in portions, so that checking them never holds
-   * up the rest.
+   * Yields those of the given chunks that an interrupted sync has already stored. They come in
+   * batches, so that verifying them does not block the node.
    */
   async *findChunks(roots: readonly string[]): AsyncGenerator<StoredChunk[]> {
     const here = new Set(await this.store.chunkRoots().catch(() => []))
@@ -143,7 +172,10 @@ export class StoreKeeper {
     }
   }
 
-  /** Everything below the newest snapshot goes. @returns how many blocks went */
+  /**
+   * Deletes all blocks below the newest snapshot.
+   * @returns the number of blocks deleted
+   */
   async prune(): Promise<number> {
     const before = (await this.store.usage()).blocks
     await this.store.commit({ ...EMPTY_BATCH, pruneBelow: ALL_BELOW_SNAPSHOT })
@@ -152,13 +184,15 @@ export class StoreKeeper {
     return before - this.#usage.blocks
   }
 
-  /** What was handed over is written, as far as the store takes it; nothing is tried again. */
+  /** Makes a last attempt to write the queued batches and disables retries. */
   async end(): Promise<void> {
     this.#stopped = true
     await this.#flushed()
   }
 
-  /** One transaction per batch, in order; what cannot be written now is tried again. */
+  /**
+   * Writes the queued batches in order, one transaction each, and schedules a retry if one fails.
+   */
   async #write(): Promise<void> {
     this.#isWriting = true
     this.#isRefused = false
@@ -188,7 +222,10 @@ export class StoreKeeper {
     })
   }
 
-  /** Tries at once what was refused. @returns whether everything is written that has been handed over */
+  /**
+   * Writes the queue now, without waiting for the retry timer.
+   * @returns whether all queued batches are stored
+   */
   async #flushed(): Promise<boolean> {
     if (this.#unwritten.length > 0 && !this.#isWriting) this.#writing = this.#write()
     await this.#written()
@@ -199,7 +236,7 @@ export class StoreKeeper {
     while (this.#isWriting) await this.#writing
   }
 
-  /** A full disk is pruned, and asked once more. */
+  /** Runs a write. If the disk is full, prunes the store and tries once more. */
   async #withRoom<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work()
@@ -219,7 +256,7 @@ export class StoreKeeper {
   #budget(): number | null {
     const { kind, quotaBytes } = this.#usage
     if (this.keepsAll) return null
-    // Memory has no room for anybody else to need.
+    // An in-memory store shares its quota with no other node, so it may use all of it.
     return kind === 'memory' ? quotaBytes : Math.min(BUDGET_BYTES, (quotaBytes ?? Infinity) * BUDGET_SHARE)
   }
 
@@ -236,7 +273,7 @@ export class StoreKeeper {
     this.#trouble = null
   }
 
-  /** To be called now and then; asks the store when it is time to. */
+  /** Polls the store's usage if a poll is due, and reports new findings. Call it periodically. */
   async measure(isSeen = true): Promise<void> {
     const now = this.clock.now()
     if (this.#usageAt > 0 && now < this.#usageAt + (isSeen ? 0 : UNSEEN_USAGE_MS - USAGE_EVERY_MS)) return this.#tellFindings()
@@ -245,7 +282,7 @@ export class StoreKeeper {
       this.#usage = await this.store.usage()
       this.#snapshots = await this.#listed(await this.store.snapshots())
     } catch {
-      // Whatever is wrong shows with the next write.
+      // The next write reports any storage error.
     }
     this.#tellFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
@@ -254,7 +291,7 @@ export class StoreKeeper {
     }
   }
 
-  /** Sizes are counted once for each snapshot. */
+  /** Describes the stored snapshots for the UI. The size of each snapshot is computed only once. */
   async #listed(stored: readonly StoredSnapshot[]): Promise<StorageView['snapshots']> {
     return Promise.all(
       stored.map(async ({ height, hash, stateRoot, at, manifest, chunkRoots }) => {
@@ -272,7 +309,8 @@ export class StoreKeeper {
     for (const finding of this.store.findings().slice(this.#findings.length)) {
       const text = findingText(finding)
       this.#findings.push(text)
-      // A missing feature that asks nothing of the user is listed on the Node screen, not announced.
+      // A missing feature that needs no action from the user is listed on the Node screen without a
+      // warning.
       if (finding.code === 'no-mark') this.teller.log(text.effect)
       else this.teller.say('warning', `${text.effect} ${text.remedy}`)
     }

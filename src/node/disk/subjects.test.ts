@@ -6,11 +6,11 @@ import { Room } from '../../core/testing/room'
 import { wholeBlock } from '../peers/answers'
 import { subjectsOf } from './subjects'
 
-describe('T051: what a block is found by', () => {
+describe('subjectsOf', () => {
   const found = (room: Room): string[] => subjectsOf(wholeBlock(room.mine().tip))
   const agent = (room: Room, who: number): string => toHex(agentIdOf(room.key(who)))
 
-  it('a meme by its id, by those it refers to, and by whom it is for; a reaction by its meme', () => {
+  it('indexes a meme by its id, references and targets, and a reaction by its meme', () => {
     const room = new Room(5)
     const [first, second] = [utf8('the first'), utf8('the second')].map(recipe => toHex(memeId(1, recipe))) as [string, string]
     expect(found(room.say(room.meme(1, 'the first')))).toEqual(expect.arrayContaining([first, agent(room, 1)]))
@@ -25,7 +25,7 @@ describe('T051: what a block is found by', () => {
     ])
   })
 
-  it('an offer by all whom it names, praise by whom it is for, each once and in order', () => {
+  it('indexes an alliance offer by its members and praise by its recipient, sorted and without duplicates', () => {
     const room = new Room(5)
     const ids = found(room.say(room.alliance(1, [1, 2, 3])).say(room.social(1, 4, 1)))
     expect(ids).toEqual(expect.arrayContaining([1, 2, 3, 4].map(who => agent(room, who))))

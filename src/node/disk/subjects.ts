@@ -1,4 +1,7 @@
-/** Whom and what a block touches, for the index that finds blocks by agent and meme. A convenience of the disk, never consensus. */
+/**
+ * Lists the agents and memes that a block affects, so that the store can index blocks by them. The
+ * index plays no part in consensus.
+ */
 import { hexOf, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import {
@@ -16,17 +19,17 @@ import { agentIdOf } from '../../core/signing'
 import { memeId } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_EVIDENCE, TX_INVITE, TX_MEME, TX_REACT, TX_SOCIAL, TX_TRANSFER, TX_VOTE_EVIDENCE } from '../../core/state/transactions'
 
-/** What a transaction is about, besides its sender. */
+/** The agents and memes that a transaction refers to, apart from its sender. */
 interface Named {
-  /** Public keys. */
+  /** The agents' public keys. */
   agents: readonly Uint8Array[]
-  /** Ids of memes. */
+  /** The memes' ids. */
   memes?: readonly Uint8Array[]
 }
 
 const NOBODY: Named = { agents: [] }
 
-/** @returns hex ids of agents (20 bytes) and memes (32 bytes), each once, sorted */
+/** @returns the sorted, distinct hex ids of agents (20 bytes) and memes (32 bytes) */
 export function subjectsOf({ header, transactions }: Block): string[] {
   const named = transactions.map(namedIn)
   const keys = [header.proposer, ...transactions.map(({ sender }) => sender), ...named.flatMap(({ agents }) => agents)]

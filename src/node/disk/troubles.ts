@@ -1,8 +1,8 @@
-/** What is wrong with a disk, in words: what it means here, and what can be done. */
+/** User-facing descriptions of storage problems, each with its effect and remedy. */
 import type { Missing } from '../../bridge/views'
 import type { StoreError, StoreFinding } from '../ports'
 
-/** What a store has found amiss since it was opened. */
+/** Describes a problem that the store has detected since it was opened. */
 export function findingText(finding: StoreFinding): Missing {
   switch (finding.code) {
     case 'older-than-mark':
@@ -44,7 +44,7 @@ const REMEDIES: Record<StoreError['code'], string> = {
   unavailable: 'Reload the page; if that does not help, export the key and erase this agent.'
 }
 
-/** The last write was refused. */
+/** Describes the error from the last failed write. */
 export const troubleText = ({ code, message }: StoreError): Missing => ({
   what: 'The disk refuses writes',
   effect: `${message} This node abstains from voting until a write succeeds.`,

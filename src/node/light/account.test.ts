@@ -1,4 +1,4 @@
-/** What becomes of a light node's own transactions, as it tells its person. */
+/** Tests how a light node reports the outcome of its own transactions. */
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -16,7 +16,9 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const LIGHT = 50
 const to = signerAt(2).publicKey
 
-/** A light node that is a member, and has told all that there was to tell about that. */
+/**
+ * Returns a light node that has finished registering and leaving, with no outcomes left to report.
+ */
 function member(tamper?: Tamper): { table: NodeTable; seat: LightSeat } {
   const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
   table.run(4000)
@@ -26,7 +28,7 @@ function member(tamper?: Tamper): { table: NodeTable; seat: LightSeat } {
   return { table, seat }
 }
 
-/** @returns the id */
+/** Submits a transfer and returns its id. */
 function send(seat: LightSeat, amount: bigint): string {
   seat.done.length = 0
   seat.give({ type: 'submit', id: 1, intent: transferOf(to, amount) })
@@ -37,10 +39,11 @@ function send(seat: LightSeat, amount: bigint): string {
 
 const told = (seat: LightSeat, id: string): LightEvent['kind'][] => seat.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
 
-describe('a transaction whose number is used', () => {
-  it('is final when it is the one in the block, and replaced when another one is', () => {
+describe('a light node\'s transaction whose nonce has been used', () => {
+  it('is reported as included if it is in a block, and as replaced if a competing transaction is', () => {
     const { table, seat } = member()
-    // The same key in another tab, or this tab before it was reloaded: neither knows of the transaction of the other.
+    // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
+    // the other's transaction.
     const other = new LightSeat(table, LIGHT, [1, 2, 3], { steps: seat.kept })
     other.run(3000)
     const [first, second] = [send(seat, 5n), send(other, 7n)]
@@ -55,7 +58,7 @@ describe('a transaction whose number is used', () => {
     expect(balance).toBe(100_000n - (told(seat, first)[0] === 'included' ? 5n : 7n))
   })
 
-  it('is called neither when nobody shows the blocks', () => {
+  it('is reported as unclear when no peer serves the blocks', () => {
     const nothing = encodeMessage('rangeReply', { blocks: [], certificate: [] })
     const { seat } = member((_peer, name, bytes) => (name === 'rangeRequest' ? nothing : bytes))
     const id = send(seat, 5n)
@@ -68,7 +71,7 @@ describe('a transaction whose number is used', () => {
   it.each<[string, (blocks: Block[]) => Block[]]>([
     ['empties the blocks', blocks => blocks.map(block => ({ ...block, transactions: [] }))],
     ['leaves the newest out', blocks => blocks.slice(0, -1)]
-  ])('is not lost when a peer %s', (_name, change) => {
+  ])('is still reported as included when one peer %s', (_name, change) => {
     const { table, seat } = member((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
@@ -83,8 +86,8 @@ describe('a transaction whose number is used', () => {
   })
 })
 
-describe('a transaction that the chain would refuse', () => {
-  it('is not sent: it would block all behind it. What others on their way take counts', () => {
+describe('a light node\'s transfer that exceeds the balance', () => {
+  it('is rejected locally, counting pending transfers, so that it cannot block later nonces', () => {
     const { seat } = member()
     send(seat, 60_000n)
     seat.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
@@ -95,8 +98,8 @@ describe('a transaction that the chain would refuse', () => {
   })
 })
 
-describe('a look-up with nobody to ask', () => {
-  it('is answered all the same', () => {
+describe('a lookup without any peers', () => {
+  it('fails with no-peer after a timeout', () => {
     const table = new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1 } })
     const seat = new LightSeat(table, LIGHT, [])
     seat.give({ type: 'lookUp', id: 1, subject: 'head' })

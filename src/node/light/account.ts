@@ -1,6 +1,6 @@
 /**
- * The own agent of a light node: its record as it was proved last, its transactions until their
- * numbers are used, and its membership.
+ * Tracks a light node's own account: its latest proved record, its pending transactions and its
+ * membership.
  */
 import { equalBytes, toHex } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -29,29 +29,32 @@ import type { PeerId } from '../ports'
 import { leadTo } from './linked'
 import type { LightDesk } from './lightDesk'
 
-/** Own transactions that wait: what a mempool takes of one sender. */
+/** Maximum number of pending transactions. A mempool accepts no more than this from one sender. */
 const MAX_OWN = 64
-/** Block intervals after which waiting own transactions are handed to a peer again. */
+/** Pending transactions are resubmitted to a peer after this many block intervals. */
 const RESUBMIT_INTERVALS = 2
-/** Peers that are asked which transaction has used a number, one per block interval. */
+/**
+ * Maximum number of peers to ask which transaction used a nonce. One peer is asked per block
+ * interval.
+ */
 const MAX_ASKED = 5
 
 const NOT_LIGHT = fail('light', 'a light node makes no blocks and does not vote')
-/** What makes sense without blocks and votes of one's own. */
+/** The transaction kinds that are useful to a node that neither proposes nor votes. */
 const SENT: ReadonlySet<number> = new Set([TX_TRANSFER, TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL, TX_CUSTOM])
 /**
- * Blocks after which the next transaction in line counts as refused: the chain takes it within a few, or never.
- * All behind it would wait for ever.
+ * The first pending transaction counts as rejected after this many blocks. The chain includes a
+ * transaction within a few blocks or never, and a rejected one would block all later nonces.
  */
 const REFUSED_AFTER_BLOCKS = 16
 
-/** A final block, by a proof that is believed. */
+/** Identifies a final block that a verified proof refers to. */
 interface Place {
   height: number
   hash: Uint8Array
 }
 
-/** What a transaction takes from its sender. */
+/** Returns the total that a transaction debits from its sender. */
 function costOf({ kind, fee, payload }: Pick<Transaction, 'kind' | 'fee' | 'payload'>): bigint {
   const transfer = kind === TX_TRANSFER ? decode(TransferPayload, payload) : null
   return fee + (transfer?.ok ? transfer.value.amount : 0n)
@@ -59,27 +62,31 @@ function costOf({ kind, fee, payload }: Pick<Transaction, 'kind' | 'fee' | 'payl
 
 export class Account {
   /**
-   * As far as it was proved; `record` is null when the registry was seen without it. Null before.
+   * The latest proved record and its height, or null before the first proof. `record` is null if
+   * the agent is not in the registry.
    */
   known: { record: AgentRecord | null; height: number } | null = null
-  /** Those whose numbers are free yet, as far as is known. */
+  /** Pending transactions, whose nonces are not yet known to be used. */
   waiting: Transaction[] = []
   /**
-   * Those whose numbers were used since the block `after`, by themselves or by others, and how many
-   * peers were asked which.
+   * Transactions whose nonces were used after height `after`, either by the transaction itself or
+   * by a competing one. `asked` counts the requests made to find out which.
    */
   #used: { transactions: Transaction[]; after: number; until: Place; asked: number } | null = null
   #resubmitAt = 0
-  /** Height since which the first of those waiting is the next in line. */
+  /** The height at which the first pending transaction reached the front of the queue. */
   #nextSince = 0
 
-  /** @param name to register under; null: it does not by itself */
+  /** @param name the name to register under, or null to disable automatic registration */
   constructor(
     readonly desk: LightDesk,
     readonly name: string | null
   ) {}
 
-  /** @param at the block after which the record is so */
+  /**
+   * Updates the account from a proved record.
+   * @param at the block whose resulting state contains the record
+   */
   note(record: AgentRecord | null, at: Place): void {
     const after = this.known?.height ?? 0
     if (at.height < after) return
@@ -92,7 +99,10 @@ export class Account {
     this.#used = { transactions: [...(this.#used?.transactions ?? []), ...used], after: this.#used?.after ?? after, until: at, asked: 0 }
   }
 
-  /** The chain does not take the next one in line: somebody was faster, or an offer is gone. Those behind it move up. */
+  /**
+   * Drops the first pending transaction if the chain has ignored it for too long, for example
+   * because the offer it accepts is gone. Later transactions are signed again with lower nonces.
+   */
   #letGo(height: number): void {
     const [refused, ...behind] = this.waiting
     if (refused === undefined || height - this.#nextSince <= REFUSED_AFTER_BLOCKS) return
@@ -105,7 +115,7 @@ export class Account {
     this.desk.event({ kind: 'refused', id: toHex(transactionId(refused)) })
   }
 
-  /** Several peers say that there is nobody of this key. */
+  /** Records that several peers know no agent with this key. */
   noteNobody(): void {
     this.known ??= { record: null, height: 0 }
   }
@@ -113,8 +123,9 @@ export class Account {
   // -------------------------------------------------------------------------------------- outcome
 
   /**
-   * A used number does not say by whom: this node before it was reloaded, or another tab with this
-   * key, may have signed another transaction. The blocks say it.
+   * Fetches the blocks that show which transactions used the nonces. A used nonce alone is
+   * ambiguous: another tab with the same key, or this tab before a reload, may have signed a
+   * different transaction.
    */
   askOutcome(peer: PeerId): void {
     const used = this.#used
@@ -124,7 +135,8 @@ export class Account {
     const count = used.until.height - from + 1
     this.desk.ask(peer, 'rangeRequest', { from, count: MAX_RANGE_BLOCKS }, answer => {
       const blocks = answer.ok ? answer.value.blocks.slice(0, count) : []
-      // Nobody's fault: its disk may be a little behind, or has let go of them.
+      // A short reply is not misbehaviour: the peer's store may lag behind or may have pruned the
+      // blocks.
       if (blocks.length < count || this.#used !== used) return
       if (leadTo(this.desk.network.networkId, used.until.hash, blocks)) this.#tell(used.transactions, blocks)
       else this.desk.doubt(peer, 'other-block')
@@ -181,8 +193,8 @@ export class Account {
   }
 
   /**
-   * Registers, for a balance; and leaves at once, so that no validator set counts on somebody who
-   * does not vote.
+   * Registers the agent so that it receives a balance, then immediately leaves so that no validator
+   * set depends on a node that never votes.
    */
   keepMembership(now: number): void {
     if (this.name === null || this.known === null || this.waiting.length > 0) return
@@ -193,8 +205,9 @@ export class Account {
   }
 
   /**
-   * Hands what waits to a peer now and then: gossip is never the only path.
-   * @returns when to call again, this node's clock
+   * Periodically sends the pending transactions directly to a peer, because gossip alone may lose
+   * them.
+   * @returns the local time at which to call again
    */
   resubmit(now: number, intervalMs: number): number {
     if (this.waiting.length === 0) return Infinity

@@ -9,10 +9,16 @@ import type { ReplyName, Verified } from '../messages'
 import { LightCore } from './lightCore'
 import type { LightEffect } from './messages'
 
-/** Peers that have let go of old blocks; an archive would not say that it is one. */
+/**
+ * Peers that have pruned old blocks. An archive node would look the same, because archives do not
+ * advertise themselves.
+ */
 const PEERS = Array.from({ length: 8 }, (_, i) => String(i))
 
-/** A light node whose peers all answer proofs with this code. @returns which of them were asked for the block, and what came of it */
+/**
+ * Looks up block 0 on a light node whose peers all answer proof requests with the error `code`.
+ * @returns the number of peers asked and the lookup's results
+ */
 function lookUp(code: string) {
   const network = createNetwork(4)
   const { genesis, networkId, signers, tree } = network
@@ -50,13 +56,13 @@ function lookUp(code: string) {
   return { asked: asked.size, results }
 }
 
-describe('T040: a light node that looks for an old block', () => {
-  it('asks every peer before it gives up, since an archive does not say that it is one', () => {
+describe('a light node\'s lookup of an old block', () => {
+  it('asks every peer when the block is pruned or unknown, because any of them may be an archive', () => {
     expect(lookUp('too-old')).toEqual({ asked: PEERS.length, results: ['too-old'] })
     expect(lookUp('unknown-block')).toEqual({ asked: PEERS.length, results: ['unknown-block'] })
   })
 
-  it('asks three for everything else', () => {
+  it('asks only three peers after any other error', () => {
     expect(lookUp('not-there')).toEqual({ asked: 3, results: ['not-there'] })
   })
 })

@@ -1,4 +1,7 @@
-/** What a disk already says about a checkpoint, before anything begins at it: a chain that is here is never overwritten by a link. */
+/**
+ * Compares a link's trusted checkpoint with the local store before a light node starts, so that a
+ * link never overwrites an existing chain.
+ */
 import type { Result } from '../../bridge/api'
 import type { Checkpoint as NamedCheckpoint } from '../../bridge/views'
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
@@ -10,8 +13,12 @@ import type { NodeStore } from '../ports'
 import { keptHeaders } from './keptHeaders'
 
 /**
- * `begun`: a light node has begun at this checkpoint here, and its header is kept. `agrees`: the chain here has this very block. `contradicts`: it has another one at that height. `apart`: there
- * is a chain here that does not tell. `nothing`: there is none.
+ * How the stored chain relates to a checkpoint:
+ * - `begun`: a light node already started from this checkpoint and stored its header.
+ * - `agrees`: the stored chain contains the checkpoint's block.
+ * - `contradicts`: the stored chain has a different block at that height.
+ * - `apart`: a chain is stored, but it has no block at that height.
+ * - `nothing`: no chain is stored.
  */
 export type Held = { what: 'begun' | 'agrees' | 'apart' | 'nothing' } | { what: 'contradicts'; hash: string }
 
@@ -36,9 +43,10 @@ export async function heldAgainst(
 }
 
 /**
- * Where a light node of this store begins, when a link names a block.
- * @param tell a sentence for the person who waits
- * @returns undefined: at what it holds; `checkpoint-damaged` for a hash that is none, `checkpoint-contradicts`
+ * Decides where a light node starts when its link names a checkpoint.
+ * @param notify receives a status message for the user
+ * @returns the checkpoint, or undefined to continue from the stored chain. Fails with
+ *   `checkpoint-damaged` if the checkpoint is malformed, or with `checkpoint-contradicts`.
  */
 export async function beginning(
   store: Parameters<typeof heldAgainst>[0],
@@ -46,7 +54,7 @@ export async function beginning(
   named: NamedCheckpoint,
   tell: (sentence: string) => void = () => undefined
 ): Promise<Result<Checkpoint | undefined>> {
-  // It may come from what this browser has kept, where anything can stand.
+  // The value may come from browser storage, so its type cannot be trusted.
   const { height, hash: text } = named as { height: unknown; hash: unknown }
   const hash = typeof text === 'string' ? fromHex(text) : null
   if (hash?.length !== 32 || typeof height !== 'number' || !Number.isSafeInteger(height) || height < 1)

@@ -1,7 +1,7 @@
 /**
- * What a light node believes: the way from genesis, or from the block that a link vouches for, to
- * the newest final state that was shown to it; and what speaks against it. Whatever a peer answers
- * is worth what it proves.
+ * Tracks a light node's trusted state: the header chain from genesis or a trusted checkpoint to the
+ * newest verified final state, and any evidence that conflicts with it. A peer's reply is trusted
+ * only as far as it is proved.
  */
 import { equalBytes, fromUtf8, utf8 } from '../../core/bytes'
 import { HeaderSync } from '../../core/light/headerSync'
@@ -21,11 +21,11 @@ import type { LightDesk } from './lightDesk'
 import type { CheckpointTrouble } from './messages'
 import { Trail } from './trail'
 
-/** Peers without the checkpoint after which nobody here is taken to know it. */
+/** The checkpoint is reported as unavailable once this many peers have failed to serve it. */
 const MAX_WITHOUT = 3
-/** Refusals that an honest peer with a conflicting history can cause. */
+/** Rejection codes that an honest peer with a conflicting history can cause. */
 export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not-linked', 'unlinked'])
-/** What a peer answers that has no final block above the one asked for. */
+/** Error codes from a peer that has no final block above the requested height. */
 const NOT_AHEAD: ReadonlySet<string> = new Set(['not-yet', 'nothing-final'])
 
 const BUSY = fail('busy', 'too many requests are under way')
@@ -35,30 +35,37 @@ type Then = (failure: Failure | null) => void
 
 export class Belief {
   trail: Trail
-  /** The checkpoint's header is here, or there is no checkpoint: something is trusted. */
-  begun: boolean
   /**
-   * Why nothing begins at the checkpoint, as far as could be found out; null: nothing speaks
-   * against it.
+   * True once the node has a root of trust: genesis, or the checkpoint after its header has
+   * arrived.
    */
+  begun: boolean
+  /** The reason why the node cannot sync from the checkpoint, or null if no problem is known. */
   trouble: CheckpointTrouble | null = null
-  /** A certificate contradicts what is trusted: nothing is believed any more. */
+  /**
+   * Two certified headers that contradict each other. Once this is set, the node accepts no more
+   * headers.
+   */
   fork: { known: StateHeader; other: StateHeader } | null = null
   /**
-   * A peer has shown its newest header since the start: what an earlier run has kept may be old.
+   * True once a peer has served its newest header since start-up. Until then the head may be a
+   * stale one from an earlier run.
    */
   isCurrent = false
-  /** The authority has shown a final history that conflicts with the trusted one. */
+  /** True if the authority has shown a final history that conflicts with the trusted one. */
   isParted = false
   #hasMetConflict = false
-  /** Ancestry proofs under way. */
+  /** The number of ancestry proofs in flight. */
   #proving = 0
-  /** Peers that did not show the checkpoint, or nothing that follows from it, since the start. */
+  /**
+   * Peers that, since start-up, have failed to serve the checkpoint or a header that follows from
+   * it.
+   */
   readonly #without = new Set<PeerId>()
 
   /**
-   * @param checkpoint the block that trust begins at; null: genesis
-   * @param steps of an earlier run; checked again
+   * @param checkpoint the trusted checkpoint, or null to start from genesis
+   * @param steps headers stored by an earlier run, which are checked again
    */
   constructor(
     readonly desk: LightDesk,
@@ -71,12 +78,15 @@ export class Belief {
     if (this.begun) for (const step of steps) this.trail.take(step)
   }
 
-  /** A header is on its way that others may need. */
+  /** True while a header request is in flight. Other requests may depend on its result. */
   get isAsking(): boolean {
     return this.#proving > 0 || this.desk.inFlight('stateHeaderRequest')
   }
 
-  /** The next thing to be asked before anything else can be believed. */
+  /**
+   * Requests the checkpoint's header if it is still missing, and otherwise syncs to the peer's
+   * newest state.
+   */
   seek(peer: PeerId): void {
     if (this.begun) return this.follow(peer, () => undefined)
     const { height } = this.checkpoint!
@@ -87,7 +97,10 @@ export class Belief {
 
   // ----------------------------------------------------------------------------------- checkpoint
 
-  /** @returns whether trust has begun */
+  /**
+   * Starts the header chain at `header`.
+   * @returns false if the header does not match the checkpoint
+   */
   #beginAt(header: StateHeader): boolean {
     const { network } = this.desk
     const trusted = trustCheckpoint(network, this.checkpoint!, header)
@@ -97,7 +110,10 @@ export class Belief {
     return true
   }
 
-  /** The header of the block that the link vouches for: its hash says whether it is. */
+  /**
+   * Handles a peer's reply to the request for the checkpoint's header, which must match the
+   * checkpoint's hash.
+   */
   #takeCheckpoint(from: PeerId, header: StateHeader | null): void {
     if (this.begun) return
     if (header !== null && this.#beginAt(header)) {
@@ -110,8 +126,9 @@ export class Belief {
   }
 
   /**
-   * Does genesis lead to another block of that height? Then the checkpoint is none of this
-   * network's chain, or more than a third has lied.
+   * Returns true if genesis links to a different block at the checkpoint's height. In that case the
+   * checkpoint is not on this network's chain, or more than a third of the validators are
+   * Byzantine.
    */
   #leadsElsewhere(header: StateHeader): boolean {
     const { height, hash } = this.checkpoint!
@@ -120,7 +137,10 @@ export class Belief {
     return linkStateHeader(genesisTrust(this.desk.genesis), inspected.value).ok
   }
 
-  /** One peer may have come late; it takes several, or all there are, to say that nobody knows. */
+  /**
+   * Reports the error only after several peers, or all of them, have failed. A single peer may
+   * simply have joined too late.
+   */
   #noteWithout(from: PeerId, trouble: CheckpointTrouble): void {
     this.#without.add(from)
     const asked = this.desk.peers.all().filter(({ light, publicKey }) => !light && publicKey !== null)
@@ -129,13 +149,19 @@ export class Belief {
 
   // -------------------------------------------------------------------------------------- headers
 
-  /** Goes to the newest state that this peer can show. @param then null: there; else why not */
+  /**
+   * Syncs to the newest state that the peer can prove.
+   * @param onDone called with null on success, or with the failure
+   */
   follow(peer: PeerId, then: Then): void {
     if (this.#checksAncestry) this.#proveAncestry(peer, then)
     else this.#walk(peer, then)
   }
 
-  /** The caller has made sure that this peer's history contains the head. */
+  /**
+   * Fetches headers until the head reaches the peer's newest state. The caller must ensure that the
+   * peer's history contains the current head.
+   */
   #walk(peer: PeerId, then: Then): void {
     const sync = new HeaderSync(this.desk.network, this.trail.head)
     const ask = (): void => {
@@ -151,7 +177,7 @@ export class Belief {
 
   #take(sync: HeaderSync, from: PeerId, header: StateHeader | null): Failure | null {
     const done = sync.outcome.steps.length
-    // Another peer may have moved the head meanwhile, to a block that this one does not have.
+    // Another peer may meanwhile have moved the head to a block that this peer does not have.
     const isProved = equalBytes(sync.outcome.trusted.hash, this.trail.head.hash)
     const taken = sync.take(header)
     for (const step of sync.outcome.steps.slice(done)) {
@@ -159,8 +185,8 @@ export class Belief {
       else this.believe(step, from)
     }
     if (!taken.ok) {
-      // For a session an other block of a known height is of no use; for this node it may be the
-      // proof that a set has lied.
+      // `HeaderSync` just rejects a different block at a known height, but this node must check
+      // whether the header is evidence of a fork.
       const refused = header === null ? null : this.believe(header, from)
       if (refused?.code === 'fork' || refused === OTHER_HISTORY) return refused
       if (LINK_FAILURES.has(taken.code)) this.desk.doubt(from, taken.code)
@@ -183,8 +209,9 @@ export class Belief {
   }
 
   /**
-   * @returns why not: `not-linked` or `ancestry-unknown` when `follow` has to come first,
-   * `not-later` for an older block that cannot be placed, `other-history`
+   * Accepts a header only if it is known to be on the trusted chain.
+   * @returns null on success. Otherwise `not-linked` or `ancestry-unknown` if `syncFrom` must run
+   *   first, `not-later` for an older block whose ancestry is unknown, or `other-history`.
    */
   believe(header: StateHeader, from: PeerId): Failure | null {
     if (!this.#checksAncestry || this.fork !== null) return this.accept(header)
@@ -200,7 +227,10 @@ export class Belief {
     }
   }
 
-  /** Checks the certificate's link only: the caller answers for the header's ancestry. */
+  /**
+   * Accepts a header after checking only that its certificate links to the trusted chain. The
+   * caller is responsible for the header's ancestry.
+   */
   accept(header: StateHeader): Failure | null {
     if (this.fork !== null) return fail('fork', 'nothing is believed any more')
     const taken = this.trail.take(header)
@@ -214,12 +244,17 @@ export class Belief {
 
   // ------------------------------------------------------------------------------------- ancestry
 
-  /** A certificate shows that a block is final in some history; every history has the genesis. */
+  /**
+   * A certificate only proves that a block is final in some history, so ancestry must be checked if
+   * histories can conflict. Genesis needs no check because every history contains it.
+   */
   get #checksAncestry(): boolean {
     return this.trail.head.height > 0 && historiesCanConflict(this.desk.genesis)
   }
 
-  /** Asks which block the peer's newest state records at the height of the head. */
+  /**
+   * Asks the peer to prove which block its newest state records at the height of this node's head.
+   */
   #proveAncestry(peer: PeerId, then: Then): void {
     const { head } = this.trail
     const subject = utf8(formatSubject({ kind: 'block', height: head.height }))
@@ -249,7 +284,10 @@ export class Belief {
     else then(refused)
   }
 
-  /** An old head needs the blocks of its era, which most peers have pruned. */
+  /**
+   * Handles a peer that has no ancestry proof. Proving an old head requires the blocks of its era,
+   * which most peers have pruned.
+   */
   #withoutAncestry(peer: PeerId, base: TrustedState, code: string, then: Then): void {
     if (NOT_AHEAD.has(code)) return then(this.#noteCurrent())
     if (code !== 'too-old' || this.trail.head !== base) return then(fail('no-proof', 'a peer has no proof'))
@@ -268,14 +306,20 @@ export class Belief {
     })
   }
 
-  /** Two quorums of one validator set overlap, which a forced restart does not explain. */
+  /**
+   * Returns true if the same validator set certified both blocks. Two quorums of one set overlap,
+   * so a recovery checkpoint cannot explain the conflict.
+   */
   #isEquivocation(other: Inspected): boolean {
     const known = this.trail.headers.find(({ header }) => header.height === other.state.height)
     const inspected = known === undefined ? null : inspectStateHeader(this.desk.network, known)
     return inspected?.ok === true && equalSets(inspected.value.signedBy, other.signedBy)
   }
 
-  /** This peer has another final block than the trusted chain. It is not penalised for that. */
+  /**
+   * Records that the peer has finalised a block that conflicts with the trusted chain. The peer is
+   * not penalised.
+   */
   noteConflict(peer: PeerId): Failure {
     const isAuthority = peer === this.desk.authority
     if (isAuthority ? !this.isParted : !this.#hasMetConflict) this.desk.event({ kind: 'conflict', isAuthority })

@@ -36,18 +36,18 @@ const newest = (core: NodeCore): Checkpoint => {
   return { height: named.value.height, hash: fromHex(named.value.hash)! }
 }
 
-describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060)', () => {
+describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', () => {
   let table: NodeTable
   let checkpoint: Checkpoint
 
   beforeAll(() => {
     table = tableOf()
-    // Some thirty blocks of two seconds.
+    // Produces about thirty blocks at a two-second interval.
     table.run(90_000)
     checkpoint = newest(table.cores[0]!)
   })
 
-  it('all full nodes keep the same blocks for it, whichever of them is asked, and each is one of the final chain', () => {
+  it('names a final block, and every full node retains the same checkpoint headers', () => {
     expect(checkpoint.height % CHECKPOINT_INTERVAL).toBe(1)
     expect(checkpoint.height).toBeGreaterThan(1)
     for (const core of table.cores) {
@@ -64,7 +64,7 @@ describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060
     expect(entry.hash).toBe(toHex(checkpoint.hash))
   })
 
-  it('a light node begins at it, never at genesis, follows the head, and its proofs say where they hang', () => {
+  it('replaces genesis as a light node\'s root of trust, both for syncing and in its proof files', () => {
     const seat = new LightSeat(table, LIGHT, [0, 1, 2], { checkpoint })
     expect(seat.core.belief.begun).toBe(false)
     expect(seat.core.head.height).toBe(0)
@@ -83,20 +83,20 @@ describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060
     expect(checkProof({ ...file, checkpoint: { ...file.checkpoint!, hash: '11'.repeat(32) } }, verifier).ok).toBe(false)
   })
 
-  it('goes on from what it has kept, without asking for the checkpoint again', () => {
+  it('is not requested again when a light node restarts from stored headers', () => {
     const first = new LightSeat(table, LIGHT, [0], { checkpoint })
     first.run(3000)
     expect(first.kept[0]!.header.height).toBe(checkpoint.height)
     const again = new LightSeat(table, LIGHT, [], { checkpoint, steps: first.kept })
     expect(again.core.belief.begun).toBe(true)
     expect(again.core.head.height).toBe(first.core.head.height)
-    // Headers of another beginning are none for this one.
+    // Stored headers from a different checkpoint are ignored.
     const other = new LightSeat(table, LIGHT, [], { checkpoint: { ...checkpoint, hash: new Uint8Array(32) }, steps: first.kept })
     expect(other.core.belief.begun).toBe(false)
     expect(other.core.head.height).toBe(0)
   })
 
-  it('a block that nobody knows is believed of nobody: it says so once those who are here were asked, and begins when somebody knows it', () => {
+  it('is reported as unproved while no peer serves it, and accepted once a peer does', () => {
     const height = checkpoint.height - 3
     const seat = new LightSeat(table, LIGHT, [0, 1], { checkpoint: { height, hash: new Uint8Array(32).fill(7) } })
     seat.run(8000)
@@ -116,14 +116,14 @@ describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060
     expect(late.core.head.height).toBeGreaterThan(checkpoint.height)
   })
 
-  it('a hash that the room’s own chain contradicts is told apart from one that nobody knows', () => {
+  it('is reported as belonging to another chain when the room has a different block at its height', () => {
     const seat = new LightSeat(table, LIGHT, [0, 1], { checkpoint: { height: checkpoint.height, hash: new Uint8Array(32).fill(7) } })
     seat.run(5000)
     expect(seat.core.belief).toMatchObject({ begun: false, trouble: 'checkpoint-other-chain' })
     expect(seat.core.head.height).toBe(0)
   })
 
-  it('whatever a peer sends for it, only the block of that hash is begun at', () => {
+  it('rejects a header in which any byte was changed', () => {
     const honest = new LightSeat(table, LIGHT, [0], { checkpoint })
     honest.run(250)
     expect(honest.core.belief.begun).toBe(true)
@@ -136,7 +136,8 @@ describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060
           return bytes.with(at, bytes[at]! ^ change)
         })
         seat.run(250)
-        // Nothing between the block and its hash can be altered; what lies beside it (signatures) is refused at the door.
+        // A change to the header alters its hash, and a change to the signatures fails inbound
+        // verification.
         expect(seat.core.belief.begun).toBe(false)
       }),
       { numRuns: 60 }
@@ -144,10 +145,10 @@ describe('a checkpoint in the room link (PROTOCOL “Light client”, T057, T060
   })
 })
 
-describe('what a tab already holds is never overwritten by a link', () => {
+describe('a link\'s checkpoint compared with the stored chain', () => {
   const genesisBytes = (table: NodeTable): Uint8Array => encode(Genesis, table.network.genesis)
 
-  it('an empty disk, a chain that agrees, contradicts, or does not tell', async () => {
+  it('distinguishes empty, matching, conflicting and unrelated stores, and never overwrites a stored chain', async () => {
     const table = tableOf()
     table.run(50_000)
     const core = table.cores[0]!
@@ -160,7 +161,7 @@ describe('what a tab already holds is never overwritten by a link', () => {
     await empty.init(genesisBytes(table))
     expect(await heldAgainst(empty, networkId, checkpoint)).toEqual({ what: 'nothing' })
 
-    // A light node that has begun there.
+    // The store of a light node that started from the checkpoint.
     const begun = new MemoryStore()
     await begun.init(genesisBytes(table))
     const seat = new LightSeat(table, LIGHT, [0], { checkpoint })
@@ -169,7 +170,8 @@ describe('what a tab already holds is never overwritten by a link', () => {
     expect(await heldAgainst(begun, networkId, checkpoint)).toEqual({ what: 'begun' })
     expect(await heldAgainst(begun, networkId, wrong)).toEqual({ what: 'contradicts', hash: toHex(checkpoint.hash) })
 
-    // One that has begun at genesis, and knows nothing of that height.
+    // The store of a light node that started from genesis and has no header at the checkpoint's
+    // height.
     const apart = new MemoryStore()
     await apart.init(genesisBytes(table))
     const other = new LightSeat(table, LIGHT + 1, [0])
@@ -177,7 +179,7 @@ describe('what a tab already holds is never overwritten by a link', () => {
     await apart.commit({ ...EMPTY_BATCH, stateHeaders: storedSteps(other.kept) })
     expect(await heldAgainst(apart, networkId, checkpoint)).toEqual({ what: 'apart' })
 
-    // A full one.
+    // The store of a full node.
     const full = new MemoryStore()
     await full.init(genesisBytes(table))
     const { hash, height } = core.tree.at(checkpoint.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!

@@ -1,8 +1,13 @@
 /**
- * State headers of blocks that a room link may name as its checkpoint (PROTOCOL "Light client"). A checkpoint is a block's hash, and only a header of this very block shows the validator sets
- * under it. So all full nodes keep one at the same heights, whatever the sets do, for as long as such a link is meant to be of use.
+ * Retains the state headers of the blocks that a room link may name as its trusted checkpoint
+ * (PROTOCOL "Light client").
  *
- * In memory only: what a link names can be asked of anybody who was there, and a link grows old anyway.
+ * A checkpoint is a block hash, and only that block's own state header proves its validator sets.
+ * All full nodes therefore retain headers at the same heights, whether or not the sets change, for
+ * as long as a link should work.
+ *
+ * The headers are held in memory only: any node that was online at the time can serve them, and
+ * links expire anyway.
  */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, encode } from '../../core/codec'
@@ -11,23 +16,35 @@ import { inspectStateHeader, makeStateHeader } from '../../core/light/stateHeade
 import type { LightNetwork } from '../../core/light/stateHeader'
 import type { Certificate, Header } from '../../core/schema'
 
-/** Heights between two blocks that a link may name: half a minute of a room at 2 s, and no more than MAX_DESCENDANTS. */
+/**
+ * The number of heights between checkpoints, about half a minute at 2 s per block. It must not
+ * exceed MAX_DESCENDANTS.
+ */
 export const CHECKPOINT_INTERVAL = 16
-/** Headers of such blocks in memory: 4,096 heights, more than two hours at 2 s; 2 kB each in a class of ten, 14 kB with the largest sets. */
+/**
+ * Maximum number of checkpoint headers in memory. They cover 4,096 heights, over two hours at 2 s
+ * per block. A header takes 2 kB with ten validators and 14 kB with the largest sets.
+ */
 export const KEPT_CHECKPOINTS = 256
 
 export class Checkpoints {
   readonly #network: LightNetwork
-  /** Encoded, by height, ascending. */
+  /** Encoded headers by height, in ascending order. */
   readonly #kept = new Map<number, Uint8Array>()
-  /** The newest of these blocks while nothing certifies it, and the headers on top of it. */
+  /**
+   * The newest checkpoint block while it awaits a certificate, and the headers of its descendants.
+   */
   #pending: { entry: BlockEntry; above: Header[]; tip: string } | null = null
 
   constructor(network: LightNetwork) {
     this.#network = network
   }
 
-  /** @param finals blocks that have just become final, ascending, executed @param certificate of the last of them; null where an anchor made it final */
+  /**
+   * @param finals newly finalised and executed blocks, in ascending order
+   * @param certificate the certificate of the last block, or null if a recovery checkpoint
+   *   finalised it
+   */
   note(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     for (const entry of finals) {
       if (entry.height % CHECKPOINT_INTERVAL === 1) this.#pending = { entry, above: [], tip: entry.hash }
@@ -42,16 +59,21 @@ export class Checkpoints {
   #certify(certificate: Certificate): void {
     if (!this.#pending?.entry.state) return
     const { entry, above } = this.#pending
-    // The next such block takes its place before there are more on top of it than a header may bring along.
+    // `above` stays within MAX_DESCENDANTS, because the next checkpoint block replaces the pending
+    // one first.
     const header = makeStateHeader(entry.header, entry.state!, certificate, above)
-    // The state after the last block of an epoch names later sets only: then a certificate further up shows it.
+    // The state after an epoch's last block lists only later validator sets, so that block must
+    // wait for a descendant's certificate.
     if (!inspectStateHeader(this.#network, header).ok) return
     this.#kept.set(entry.height, encode(StateHeader, header))
     this.#pending = null
     if (this.#kept.size > KEPT_CHECKPOINTS) this.#kept.delete(this.#kept.keys().next().value!)
   }
 
-  /** @param height of the youngest when left out @returns null where this node keeps none of that height */
+  /**
+   * @param height defaults to the newest checkpoint
+   * @returns the header, or null if none is retained at that height
+   */
   at(height = [...this.#kept.keys()].at(-1)): StateHeader | null {
     const header = decode(StateHeader, this.#kept.get(height ?? 0) ?? new Uint8Array(0))
     return header.ok ? header.value : null

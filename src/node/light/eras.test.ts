@@ -1,4 +1,7 @@
-/** T040, T045: proofs of blocks that are neither in memory nor in the state's own records, out of a store, and from others where this store has let go of them. */
+/**
+ * Tests proofs of blocks that are neither in memory nor among the state's recent records. They come
+ * from the store, or from peers if the store has pruned them.
+ */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { toHex } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -31,7 +34,7 @@ import { transferOf } from '../wishes/payloads'
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const NOBODY: Others = { peers: () => [], ask: async () => fail('timeout') }
 
-/** A store that counts what is read. */
+/** A block store that counts its range reads. */
 class Shelf {
   reads = 0
 
@@ -47,9 +50,9 @@ class Shelf {
   }
 }
 
-describe('old blocks', () => {
+describe('proofs of old blocks', () => {
   let table: NodeTable
-  /** All final blocks, and beside each tenth a sibling that never became final. */
+  /** All final blocks, plus a sibling that was never finalised at every tenth height. */
   let stored: StoredBlock[]
   let old: { hash: string; height: number; transaction: Transaction }
   let shelf: Shelf
@@ -79,7 +82,7 @@ describe('old blocks', () => {
     }
   })
 
-  it('are proved out of the store, siblings or not, each era read once', async () => {
+  it('are built from the store despite sibling blocks, with one read of each era', async () => {
     expect(old.height).toBeLessThan(core().tree.final.height - RECENT_HASHES)
     const service = desk()
     const before = shelf.reads
@@ -93,11 +96,11 @@ describe('old blocks', () => {
       if (!parsed.ok) throw new Error(parsed.code)
       expect(checkProof(parsed.value, verifier)).toMatchObject({ ok: true, proved: { value: { height } } })
     }
-    // Eight pages of 32, and one more for each that ended with a sibling.
+    // An era takes eight pages of 32 blocks, plus one for each page that ended with a sibling.
     expect(shelf.reads - before).toBeLessThanOrEqual(16)
   })
 
-  it('their transactions, too; on the wire as for a person', async () => {
+  it('cover transactions too, when a peer requests them', async () => {
     const text = `transaction/${old.hash}/0`
     const message = decodeMessage(await desk().answer(new TextEncoder().encode(text)), ['proofReply'])
     const subject = parseSubject(text)
@@ -108,7 +111,7 @@ describe('old blocks', () => {
     expect(opened.ok && (opened.value.value as Transaction).signature).toEqual(old.transaction.signature)
   })
 
-  it('a block that lost is none, and what was let go of is said', async () => {
+  it('fail for a block that was never finalised, and report pruned or future blocks by error code', async () => {
     const sibling = stored.find(({ height }, i) => height === 10 && stored[i + 1]!.height === 10)!
     expect(await desk().proofOf(`transaction/${sibling.hash}/0`)).toMatchObject({ ok: false })
     const pruned = new Shelf(stored.filter(({ height }) => height > 20))
@@ -118,7 +121,7 @@ describe('old blocks', () => {
     expect(await desk().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })
 
-  it('many who ask at once read an era once, and no more wait than there is room for', async () => {
+  it('share one read of the era between concurrent requests, and reject requests beyond the queue limit', async () => {
     const counted = new Shelf(stored)
     const service = desk(counted)
     const answers = await Promise.all(Array.from({ length: 40 }, (_, i) => service.proofOf(`block/${i % 8}`)))
@@ -130,12 +133,12 @@ describe('old blocks', () => {
     expect(await service.proofOf('block/3')).toMatchObject({ ok: true })
   })
 
-  it('a store that fails is no proof, and no crash', async () => {
+  it('fail with too-old instead of throwing when the store fails', async () => {
     const broken = { range: async () => Promise.reject(new Error('disk')), block: async () => Promise.reject(new Error('disk')) }
     expect(await new ProofDesk(core(), broken, NOBODY).proofOf('block/3')).toMatchObject({ code: 'too-old' })
   })
 
-  it('whoever has let go of them asks others, and believes only what hangs from its own final chain', async () => {
+  it('are fetched from peers after pruning, and accepted only if they link to the node\'s own final chain', async () => {
     const pruned = new Shelf([])
     const honest = await desk().answer(new TextEncoder().encode('block/3'))
     const asked: string[] = []
@@ -152,7 +155,7 @@ describe('old blocks', () => {
     const found = await desk(pruned, others({ silent: null, pruned: none, archive: honest })).findProof('block/3')
     expect(found).toMatchObject({ ok: true })
     expect(asked).toEqual(['silent', 'pruned', 'archive'])
-    // A proof of another block, and one under a header that is not of this chain.
+    // One peer proves a different block, and the other uses a header that is not on this chain.
     const another = await desk().answer(new TextEncoder().encode('block/4'))
     const read = decodeMessage(honest, ['proofReply'])
     if (!read.ok) throw new Error(read.code)
@@ -162,9 +165,12 @@ describe('old blocks', () => {
     expect(await desk(pruned, others({ another, lie })).findProof('block/3')).toMatchObject({ code: 'too-old' })
   })
 
-  describe('a newcomer that has none of them', () => {
+  describe('a newly joined node without old blocks', () => {
     const certificate = async (kind: string, height: number) => table.disks[0]!.certificates.find(each => each.kind === kind && each.height === height) ?? null
-    /** A peer with all blocks, one with none, or one that sends the next one in the place of each. */
+    /**
+     * Creates a node whose only peer has all blocks, has none, or answers each request with the
+     * following block.
+     */
     const newcomer = (peer: 'archive' | 'empty' | 'liar') => {
       const asked: string[] = []
       const desk = new BlockDesk(core(), new MemoryStore(), async question => {
@@ -184,30 +190,30 @@ describe('old blocks', () => {
       return { desk, asked }
     }
 
-    it('opens one by its height, and goes on to those before it', async () => {
+    it('fetches an old block by height, and then its parent', async () => {
       const { desk, asked } = newcomer('archive')
       expect(core().tree.at(old.height)).toHaveLength(0)
       const found = await desk.block(old.height)
       expect(found).toMatchObject({ ok: true, value: { height: old.height, hash: old.hash, status: 'final' } })
       expect(asked).toEqual(['proofRequest', 'rangeRequest'])
-      // A page asks again at every new head.
+      // The UI repeats the query at every new head, which must not cause new requests.
       await desk.block(old.height)
       expect(asked).toHaveLength(2)
       expect(found.ok && (await desk.block(found.value.parent))).toMatchObject({ ok: true, value: { height: old.height - 1 } })
     })
 
-    it('is told why there is no witness of it', () => {
+    it('reports state-gone when asked for an old block\'s witness', () => {
       expect(newcomer('archive').desk.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
     })
 
-    it('one whose hash the state still has needs no proof', async () => {
+    it('fetches a block without a proof if the state still records its hash', async () => {
       const { desk, asked } = newcomer('archive')
       const height = core().tree.final.height - 100
       expect(await desk.block(height)).toMatchObject({ ok: true, value: { height } })
       expect(asked).toEqual(['rangeRequest'])
     })
 
-    it('believes no other block, and says who has it', async () => {
+    it('rejects a wrong block from a peer, and refers the user to the archive', async () => {
       for (const peer of ['empty', 'liar'] as const)
         expect(await newcomer(peer).desk.block(old.height)).toMatchObject({ ok: false, code: 'unknown-block', message: expect.stringContaining('The archive') })
       expect(await newcomer('archive').desk.block(core().tree.final.height + 99)).toMatchObject({

@@ -1,6 +1,7 @@
 /**
- * The records of blocks that the state has only the root of: made again out of stored blocks, for proofs. Nothing here has to be believed: what does not lead to the root that the state keeps
- * proves nothing.
+ * Rebuilds and caches the block records of past eras from stored blocks, for use in proofs. The
+ * state holds only each era's root, and records that do not hash to that root are discarded, so the
+ * store need not be trusted.
  */
 import { hexOf, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
@@ -12,19 +13,28 @@ import { blockHash, networkIdOf } from '../../core/signing'
 import { StateIndex } from '../../core/state/worldState'
 import type { NodeStore } from '../ports'
 
-/** Blocks read at once: bodies are let go of at once, and 32 of the largest are 8 MiB. */
+/**
+ * The number of blocks per store read. Bodies are discarded after each read, and 32 of the largest
+ * take 8 MiB.
+ */
 const PAGE = 32
-/** Eras in memory: 256 records of 180 bytes each. Whoever asks for one old block asks for its neighbours. */
+/**
+ * Maximum number of cached eras, each with 256 records of 180 bytes. A request for an old block is
+ * usually followed by requests for its neighbours.
+ */
 const KEPT_ERAS = 8
-/** Questions that wait for an era to be read; the next one is told that it is not here, and asks somebody else. */
+/**
+ * Maximum number of requests waiting for an era to be read. Further requests get null, so the
+ * requester tries another node.
+ */
 const MAX_WAITING = 16
 
 export class Eras {
   readonly #genesis: Genesis
   readonly #store: Pick<NodeStore, 'range'>
-  /** By root, hex, the one asked for last at the end. */
+  /** Records by the era's root in hex, with the most recently used last. */
   readonly #kept = new Map<string, readonly BlockRecord[]>()
-  /** One is read at a time, whoever asks. */
+  /** Serialises reads, so that only one era is read at a time. */
   #reading: Promise<unknown> = Promise.resolve()
   #waiting = 0
 
@@ -34,8 +44,9 @@ export class Eras {
   }
 
   /**
-   * @param root of the era, as the state keeps it
-   * @returns its records, ascending; null when blocks of it are no longer stored, or too many ask at once
+   * @param root the era's root, as recorded in the state
+   * @returns the era's records in ascending order, or null if some of its blocks were pruned or too
+   *   many requests are waiting
    */
   records(era: number, root: Uint8Array): Promise<readonly BlockRecord[] | null> {
     if (this.#waiting >= MAX_WAITING) return Promise.resolve(null)
@@ -65,7 +76,8 @@ export class Eras {
       for (const record of page.flatMap(({ bytes }) => recordOf(this.#genesis, bytes))) if (record.height < end) found.set(hexOf(record.hash), record)
       const last = page.at(-1)
       if (last === undefined || page.length < PAGE) break
-      // A disk may hold siblings of final blocks: the last height may go on in the next page.
+      // The store may hold siblings of final blocks, so the next page may have more blocks of the
+      // last height.
       next = last.height > next ? last.height : next + 1
     }
     const tops = [...found.values()].filter(({ height }) => height === end - 1)

@@ -19,14 +19,14 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const network = createNetwork(4)
 const { genesis, networkId, signers, tree } = network
 
-/** A block of height 1 and its state header, signed by three of four. */
+/** Returns the state header of a block at height 1, signed by three of the four validators. */
 function side(rank: number, by: number): StateHeader {
   const block = addBlock(tree, makeBlock(network, tree.final, { rank }))
   tree.stateOf(block)
   return makeStateHeader(block.header, block.state!, certificateFor(network, signers.slice(by, by + 3), block, VOTE_FINALISE))
 }
 
-describe('PROTOCOL “Light client”: two headers that both hold and name different blocks', () => {
+describe('two valid headers for different blocks at one height (PROTOCOL “Light client”)', () => {
   const [left, right] = [side(0, 0), side(1, 1)]
   const all: LightEffect[] = []
   const core = new LightCore({ genesis, signer: signerAt(60), name: null })
@@ -38,7 +38,7 @@ describe('PROTOCOL “Light client”: two headers that both hold and name diffe
   }
   const reply = <N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): void =>
     give({ type: 'reply', id, from, result: { ok: true, value: { kind, value } as never as Verified<MessageOf<ReplyName>> } })
-  /** Two peers, each on a side of its own; of everything else they know nothing. */
+  /** Plays two peers that each serve one side of the fork and have no proofs. */
   function answer({ id, to, message: { kind } }: Extract<LightEffect, { type: 'request' }>): void {
     const publicKey = signers[Number(to)]!.publicKey
     const hello = { protocolMajor: PROTOCOL_MAJOR, role: ROLE_FULL, networkId, publicKey, height: 1, finalHeight: 1, finalHash: new Uint8Array(32) }
@@ -47,11 +47,11 @@ describe('PROTOCOL “Light client”: two headers that both hold and name diffe
     else if (kind === 'proofRequest') reply(id, to, 'proofReply', { proof: [], code: utf8('too-large') })
   }
 
-  it('each holds by itself', () => {
+  it('each pass verification on their own', () => {
     for (const header of [left, right]) expect(verifyStateHeader(lightNetwork(genesis), genesisTrust(genesis), header, verifier).ok).toBe(true)
   })
 
-  it('T045, T087: seen one after the other, from whomever, they end all belief, and both are the evidence', () => {
+  it('make a light node report a fork and keep both as evidence, even if they come from different peers', () => {
     give({ type: 'links', peers: ['0', '1'] })
     for (let i = 0; i < 40 && core.belief.fork === null; i++) {
       now += 2000
@@ -63,13 +63,13 @@ describe('PROTOCOL “Light client”: two headers that both hold and name diffe
     const { known, other } = core.belief.fork!
     expect(new Set([known, other])).toEqual(new Set([left, right]))
     expect(toHex(event[0]!.known)).not.toBe(toHex(event[0]!.other))
-    // Who has shown it is not who has lied.
+    // The peers that served the headers are not necessarily the validators that equivocated.
     expect(all.some(effect => effect.type === 'penalise')).toBe(false)
     give({ type: 'lookUp', id: 1, subject: 'head' })
     expect(core.head.height).toBe(1)
   })
 
-  it('the evidence is a file that somebody else can check: both headers hold, and it names who has signed both', () => {
+  it('are exported as an independently verifiable file that names the validators who signed both', () => {
     const file = JSON.parse(forkFile(genesis, core.belief.fork!)) as { known: { header: string }; other: { header: string }; liars: string[]; height: number }
     for (const { header } of [file.known, file.other]) {
       const read = decode(StateHeader, fromHex(header)!)

@@ -1,4 +1,7 @@
-/** Two certificates that contradict each other, as a file: what somebody shows who has to be believed. Everything in it can be checked without its maker. */
+/**
+ * Exports two conflicting certificates as a file. The evidence can be verified without trusting the
+ * node that wrote it.
+ */
 import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import { StateHeader } from '../../core/light/schema'
@@ -9,8 +12,9 @@ import { blockHash, networkIdOf } from '../../core/signing'
 const FORK_FORMAT = 'quorumble-fork-1'
 
 /**
- * JSON. `known` and `other`: hash of the block and its state header, hex. `liars`: public keys under both certificates; where the two rest on different sets it may be short or empty.
- * @param evidence of a `Belief`
+ * Formats the fork recorded by a `TrustTracker` as JSON. `known` and `other` each hold a block hash
+ * and its state header in hex. `liars` lists the public keys that signed both certificates, and may
+ * be short or empty if different validator sets signed them.
  */
 export function forkFile(genesis: GenesisValue, { known, other }: { known: StateHeader; other: StateHeader }): string {
   const networkId = networkIdOf(genesis)

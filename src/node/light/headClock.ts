@@ -1,22 +1,34 @@
-/** By how much this device's clock is wrong, as far as a node can tell that only sees final blocks come. */
+/**
+ * Estimates the error of the device's clock from the timestamps of final blocks, which are all that
+ * a light node sees.
+ */
 import type { TrustedState } from '../../core/light/stateHeader'
 
-/** Heads that are gone by: of these the one that came quickest, since a late one only makes the clock seem ahead. */
+/**
+ * The number of recent heads to sample. The estimate uses the head that arrived fastest, because
+ * delay only makes the local clock seem ahead.
+ */
 const KEPT = 8
-/** Fewer say too little. */
+/** Fewer samples than this give no reliable estimate. */
 const LEAST = 3
-/** A head is older than its coming by the votes for it and by the wait for this node's question: so many blocks' time at most. */
+/**
+ * Maximum expected age of a head on arrival, in block intervals. It covers the voting and the wait
+ * for this node's next poll.
+ */
 const LATE_BLOCKS = 2
-/** What the way of a block may still explain is no fault of the clock, ms. */
+/** A smaller skew is ignored, because delivery delay could explain it. */
 const OFF_MS = 60_000
 
 export class HeadClock {
   #height = 0
   #risenAt = -Infinity
-  /** Times of heads minus this device's clock when they came, ms. */
+  /** Each head's timestamp minus the local time of its arrival, in ms. */
   readonly #ahead: number[] = []
 
-  /** Heads that come in a row are those of a node that catches up: old ones. */
+  /**
+   * Samples a head. Heads that arrive in quick succession are skipped, because they are old blocks
+   * seen while catching up.
+   */
   note({ height, timestamp }: Pick<TrustedState, 'height' | 'timestamp'>, now: number, blockIntervalMs: number): void {
     if (height <= this.#height) return
     const isLive = now - this.#risenAt >= blockIntervalMs / 2
@@ -27,7 +39,10 @@ export class HeadClock {
     if (this.#ahead.length > KEPT) this.#ahead.shift()
   }
 
-  /** @returns the room's time minus this device's, ms; 0 where they are less than a minute apart, or too little is known */
+  /**
+   * @returns the room's time minus the device's time in ms, or 0 if they differ by less than a
+   *   minute or there are too few samples
+   */
   ahead(blockIntervalMs: number): number {
     if (this.#ahead.length < LEAST) return 0
     const best = Math.max(...this.#ahead)

@@ -1,6 +1,7 @@
 /**
- * The state headers that a full node keeps for light ones: one for each change of the validator sets, so that neighbours always link (docs/LIGHT.md). They are
- * made while the states are at hand, when a block becomes final.
+ * Holds the state headers that a full node serves to light nodes. It retains one for each change of
+ * the validator sets, so that consecutive headers always link (docs/LIGHT.md). Each header is built
+ * when its block is finalised, while the state is still in memory.
  */
 import { isLastOfEpoch } from '../../core/consensus/validatorSet'
 import { MAX_DESCENDANTS, StateHeader } from '../../core/light/schema'
@@ -13,10 +14,16 @@ import type { Certificate, Genesis, Transaction } from '../../core/schema'
 import { TX_REANCHOR } from '../../core/state/transactions'
 import type { StoredStateHeader } from '../ports'
 
-/** Headers in memory; beyond that, those are let go that their neighbours can do without. */
+/**
+ * Maximum number of headers in memory. Above this, a header is dropped if its neighbours link
+ * without it.
+ */
 const MAX_KEPT_HEADERS = 512
 
-/** A final block, the certificate that makes it final, and the blocks between them. */
+/**
+ * A final block and its state header, which holds the finalising certificate and any block headers
+ * in between.
+ */
 export interface Shown {
   entry: BlockEntry
   header: StateHeader
@@ -25,14 +32,17 @@ export interface Shown {
 export class HeaderBook {
   readonly #network: LightNetwork
   readonly #genesis: Genesis
-  /** Ascending; each links to the one before it, the first to genesis or to where this node began. */
+  /**
+   * In ascending order. Each header links to the previous one, and the first links to genesis or to
+   * the state this node started from.
+   */
   #kept: Inspected[] = []
   #newest: { entry: BlockEntry; certificate: Certificate; descendants: BlockEntry[] } | null = null
   #shown: Shown | null = null
   #trusted: TrustedState | null = null
-  /** The newest final block before the ones that come next. */
+  /** The newest final block that `note` has seen. */
   #previous: BlockEntry
-  /** An anchor that became final since the last header. */
+  /** A recovery checkpoint that was finalised since the last retained header. */
   #anchor: Transaction | null = null
 
   constructor(genesis: Genesis, final: BlockEntry) {
@@ -41,15 +51,16 @@ export class HeaderBook {
     this.#previous = final
   }
 
-  /** Headers that are kept, ascending. */
+  /** The retained headers, in ascending order. */
   get kept(): readonly StateHeader[] {
     return this.#kept.map(({ header }) => header)
   }
 
   /**
-   * @param finals blocks that have just become final, ascending, executed
-   * @param certificate of the last of them; null where an anchor made it final
-   * @returns headers to be kept on the disk: of new sets
+   * @param finals newly finalised and executed blocks, in ascending order
+   * @param certificate the certificate of the last block, or null if a recovery checkpoint
+   *   finalised it
+   * @returns the headers to persist, which are those that introduce new validator sets
    */
   note(finals: readonly BlockEntry[], certificate: Certificate | null): StoredStateHeader[] {
     const last = finals.at(-1)
@@ -60,7 +71,8 @@ export class HeaderBook {
     this.#previous = last
     if (certificate === null) return []
     const parent = finals.at(-2) ?? previous
-    // The state after the last block of an epoch names later sets only: then its parent's state is shown, under the same certificate.
+    // The state after an epoch's last block lists only later validator sets, so the parent's state
+    // is served instead, with the same certificate.
     const atEnd = isLastOfEpoch(last.height, this.#genesis.epochLength)
     this.#newest = atEnd ? { entry: parent, certificate, descendants: [last] } : { entry: last, certificate, descendants: [] }
     this.#shown = null
@@ -69,7 +81,10 @@ export class HeaderBook {
     return this.#kept.filter(({ state }) => state.height > before).map(stored)
   }
 
-  /** What an earlier run has kept, ascending. Headers that do not link are left out: the disk is only a cache. */
+  /**
+   * Loads the headers stored by an earlier run, in ascending order. Headers that do not link are
+   * skipped, because the store is only a cache.
+   */
   restore(headers: readonly Uint8Array[]): void {
     for (const bytes of headers) {
       const header = decode(StateHeader, bytes)
@@ -78,7 +93,10 @@ export class HeaderBook {
     }
   }
 
-  /** This node has taken over the state of a later block. @param steps the headers that led there from what it knew, each linked to the one before, the last of them of `entry` */
+  /**
+   * Records that this node has adopted the state of a later block.
+   * @param steps the linked headers that lead from the node's previous state to `entry`
+   */
   adopt(entry: BlockEntry, steps: readonly StateHeader[]): void {
     this.#previous = entry
     this.#anchor = null
@@ -90,7 +108,10 @@ export class HeaderBook {
     }
   }
 
-  /** Does this state name a set that the newest kept header does not let one expect? */
+  /**
+   * Returns true if the block's state has a validator set that differs from what the newest
+   * retained header implies.
+   */
   #changed({ state }: BlockEntry): boolean {
     if (state === null) return false
     if (this.#anchor !== null) return true
@@ -111,7 +132,10 @@ export class HeaderBook {
     if (inspected.anchor !== null) this.#anchor = null
   }
 
-  /** The end of an epoch was final before, and could not be shown by itself; now the blocks on top of it carry its certificate. */
+  /**
+   * Retains a header for the previous final block. As the last block of an epoch it could not be
+   * proved alone, but its descendants' certificate now proves it.
+   */
   #keepBetween(previous: BlockEntry, finals: readonly BlockEntry[], certificate: Certificate): void {
     if (finals.length > MAX_DESCENDANTS || previous.state === null || previous.height === 0) return
     const between = this.#make(previous, certificate, [...finals])
@@ -141,11 +165,12 @@ export class HeaderBook {
     const anchor = this.#anchor
     const headers = descendants.map(({ header }) => header)
     const inspected = inspectStateHeader(this.#network, makeStateHeader(entry.header, entry.state, certificate, headers, anchor))
-    // Between an anchor and its block the certificates are under a set that no state names yet.
+    // Inspection fails between a recovery checkpoint and the block that includes it, because no
+    // state lists the signing set yet.
     return inspected.ok ? inspected.value : null
   }
 
-  /** The newest state that can be shown, with its block. */
+  /** Returns the newest state that can be proved, with its block. */
   newest(): Shown | null {
     if (this.#shown !== null || this.#newest === null) return this.#shown
     const { entry, certificate, descendants } = this.#newest
@@ -153,12 +178,18 @@ export class HeaderBook {
     return made === null ? null : (this.#shown = { entry, header: made.header })
   }
 
-  /** After a start: the final block that the store has brought back, with its certificate. */
+  /**
+   * After a restart, sets the newest provable state from the stored final block and its
+   * certificate.
+   */
   resume(entry: BlockEntry, certificate: Certificate): void {
     if (this.#newest === null && !isLastOfEpoch(entry.height, this.#genesis.epochLength)) this.#newest = { entry, certificate, descendants: [] }
   }
 
-  /** The stored state header with the greatest height in (above, height], or else the lowest one above `above`. */
+  /**
+   * Returns the state header with the greatest height in (above, height], or else the lowest one
+   * higher than `above`.
+   */
   find({ above, height }: HeaderQuery): StateHeader | null {
     const newest = this.newest()
     if (newest !== null && newest.header.header.height <= height) return newest.header.header.height > above ? newest.header : null
@@ -168,7 +199,10 @@ export class HeaderBook {
   }
 }
 
-/** The store keeps the first header of each `epoch`; here every header shows sets of its own, and an anchor can bring two into one epoch. */
+/**
+ * Uses the height as the `epoch` key. The store retains only the first header per key, but every
+ * header here is needed, and a recovery checkpoint can put two in one epoch.
+ */
 function stored({ header, state }: Inspected): StoredStateHeader {
   return { height: state.height, epoch: state.height, bytes: encode(StateHeader, header) }
 }

@@ -10,11 +10,11 @@ import { Trail } from './trail'
 
 const CHANGES = 10
 
-describe('the way to the head on the disk (T060)', () => {
+describe('the stored header chain', () => {
   it.each([
     ['at each header', () => true],
     ['after the first header and the last', (i: number) => i === 0 || i === CHANGES]
-  ])('leads a later start to the newest head past ten changes of the set, written %s', async (_, isWritten) => {
+  ])('restores the newest head across ten validator set changes when written %s', async (_, isWritten) => {
     const chain = createLightChain({ founders: 30, blocks: 1001, changes: CHANGES, replaced: 3 })
     const store = new MemoryStore()
     const trail = new Trail(chain.network, genesisTrust(chain.genesis))

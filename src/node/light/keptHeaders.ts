@@ -1,17 +1,21 @@
-/** State headers on the disk, for a start. */
+/** Converts state headers for storage and reads them back at start-up. */
 import { encode } from '../../core/codec'
 import { StateHeader } from '../../core/light/schema'
 import type { NodeStore, StoredStateHeader } from '../ports'
 
-/** Headers read at once. */
+/** The number of headers per store read. */
 const PAGE = 64
-/** Headers read in all: as many changes of the validator sets as a busy room has in a month. */
+/**
+ * Maximum number of headers read at start-up, about a month of validator set changes in a busy
+ * room.
+ */
 const MAX_READ_HEADERS = 4096
 
 /**
- * A light node's way to its head, for the disk. The store keeps the first header of each `epoch`, and the newest of all: so every step that others rest on has a number of its own, and all heads after the same step
- * share one.
- * @param steps each linked to the one before
+ * Converts a light node's header chain for storage. The store retains the first header of each
+ * `epoch` key and the newest header overall. Every intermediate header therefore gets its own key,
+ * while successive heads after the same header share one.
+ * @param steps headers that each link to the previous one
  */
 export function storedSteps(steps: readonly StateHeader[]): StoredStateHeader[] {
   return steps.map((step, i) => {
@@ -21,7 +25,7 @@ export function storedSteps(steps: readonly StateHeader[]): StoredStateHeader[] 
   })
 }
 
-/** @returns encoded, ascending */
+/** @returns the encoded headers in ascending order */
 export async function keptHeaders(store: Pick<NodeStore, 'stateHeaders'>): Promise<Uint8Array[]> {
   const found: Uint8Array[] = []
   for (let from = 0; found.length < MAX_READ_HEADERS;) {

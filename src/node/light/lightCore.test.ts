@@ -21,7 +21,7 @@ const LIGHT = 50
 const tableOf = (founders = 4, parameters: Partial<Genesis> = PARAMETERS): NodeTable =>
   new NodeTable({ verify: check => verifier.verify(check), founders, parameters })
 
-/** Every head that the light node has taken is on the final chain of this full node. */
+/** Asserts that every head the light node accepted is on the full node's final chain. */
 function expectOnChain(table: NodeTable, seat: LightSeat): void {
   const core = table.cores[0]!
   for (const state of seat.core.belief.trail.states) {
@@ -32,7 +32,7 @@ function expectOnChain(table: NodeTable, seat: LightSeat): void {
 }
 
 describe('a light node (PROTOCOL “Light client”)', () => {
-  it('follows the final head, gets a balance, sends, and is in no validator set', () => {
+  it('follows the final head, receives a balance and sends transfers without joining a validator set', () => {
     const table = tableOf()
     table.run(6000)
     const seat = new LightSeat(table, LIGHT, [0, 1, 2])
@@ -54,7 +54,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     for (const set of table.cores[0]!.tree.final.state!.sets) expect(set.weights.has(toHex(signerAt(LIGHT).publicKey))).toBe(false)
   })
 
-  it('looks up any agent, and its answer makes a file that holds by itself (T045)', () => {
+  it('looks up any agent and turns the result into a self-contained proof file', () => {
     const table = tableOf()
     table.run(20_000)
     const seat = new LightSeat(table, LIGHT, [1, 2])
@@ -75,7 +75,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(checkProof(proofFile(core.genesis, null, found.value.steps, found.value.proof), verifier).ok).toBe(true)
   })
 
-  it('T041–T045: runs a final block again without its state, by height and by hash, whatever a liar sends for it', () => {
+  it('re-executes a final block statelessly, by height or by hash, despite a Byzantine peer', () => {
     const table = tableOf()
     table.run(8000)
     const sender = table.cores[0]!
@@ -85,7 +85,8 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     const blocks = Array.from({ length: sender.tree.final.height }, (_, i) => finalAt(i + 1))
     const full = blocks.find(({ transactions }) => (transactions?.length ?? 0) > 0)!
     const asked: string[] = []
-    // Peer 1 shows an honest proof, and a witness in which one node is another one. Peer 2 is of an earlier release, and knows the whole witness only.
+    // Peer 1 sends a valid proof with a witness in which one tree node is corrupted. Peer 2 runs an
+    // earlier release and supports only unpacked witnesses.
     const seat = new LightSeat(table, LIGHT, [1, 2], {}, (peer, name, bytes) => {
       if (name.endsWith('itnessRequest')) asked.push(`${peer} ${name}`)
       if (name !== 'packedWitnessRequest') return bytes
@@ -127,7 +128,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(packed).toEqual(whole)
   })
 
-  it('greets a peer again whose first hello was lost, though others are there', () => {
+  it('greets a peer again after a lost hello, even when other peers are available', () => {
     const table = tableOf()
     table.run(4000)
     const lost = new Set([1, 2])
@@ -138,7 +139,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(seat.core.peers.strangers()).toEqual([])
   })
 
-  it('goes on at once from what an earlier run has kept', () => {
+  it('resumes immediately from the headers stored by an earlier run', () => {
     const table = tableOf()
     table.run(20_000)
     const first = new LightSeat(table, LIGHT, [0])
@@ -148,7 +149,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(again.core.belief.trail.steps).toHaveLength(1)
   })
 
-  it('has nothing to give: full nodes neither ask it nor count its heights', () => {
+  it('rejects requests for blocks and serves only its own network\'s genesis', () => {
     const table = tableOf()
     const seat = new LightSeat(table, LIGHT, [0])
     seat.run(3000)
@@ -163,7 +164,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
   })
 })
 
-describe('liars (F-29): a light node believes no forged answer, and goes on with those who are honest', () => {
+describe('a light node with a Byzantine peer', () => {
   const proofsOf = (change: (reply: Extract<ReturnType<typeof openReply>, object>) => void): Tamper => {
     return (peer, name, bytes) => {
       if (peer !== 1 || name !== 'proofRequest') return bytes
@@ -192,7 +193,7 @@ describe('liars (F-29): a light node believes no forged answer, and goes on with
     ['nothing', proofsOf(proof => void (proof.claim = []))],
     ['rubbish', (peer, name, bytes) => (peer === 1 && name === 'proofRequest' ? bytes.slice(0, 40) : bytes)],
     ['rubbish for a header', (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)]
-  ])('%s', (_name, tamper) => {
+  ])('penalises a peer that sends %s, and keeps syncing from the honest peer', (_name, tamper) => {
     const table = tableOf()
     table.run(6000)
     const seat = new LightSeat(table, LIGHT, [1, 0], {}, tamper)
@@ -204,7 +205,7 @@ describe('liars (F-29): a light node believes no forged answer, and goes on with
     expect(seat.core.registry!.records.every(record => equalBytes(record.publicKey, table.cores[0]!.agent(record.publicKey)!.publicKey))).toBe(true)
   })
 
-  it('who is asked alone and lies gets nothing believed', () => {
+  it('trusts nothing when its only peer sends forged headers', () => {
     const table = tableOf()
     table.run(6000)
     const seat = new LightSeat(table, LIGHT, [1], {}, (_peer, name, bytes) => (name === 'stateHeaderRequest' ? bytes.with(100, bytes[100]! ^ 1) : bytes))

@@ -1,12 +1,11 @@
 /**
- * A light node: `handle(input, now)` gives effects, as a full node does, but it keeps no blocks and
- * no state. It trusts a head that state headers lead to (docs/LIGHT.md),
- * believes of that state what a proof shows, and sends transactions whose nonce such a proof has
- * told. It never votes; so that nobody waits for its votes, it registers and at once leaves the
- * living part of the registry.
+ * The light node's state machine. Like a full node, it turns `handle(input, now)` into effects, but
+ * it stores no blocks and no state. It follows the head through state headers (docs/LIGHT.md),
+ * reads values of that state through proofs, and sends transactions with a proved nonce. It never
+ * votes, so it leaves the active set right after registering and no node waits for its votes.
  *
- * Who owns what: `Belief` the way to the newest state, `LookUps` what is asked of peers about it,
- * `Account` the own agent and its transactions. They share a `LightDesk`.
+ * `TrustTracker` owns the header chain, `LookupQueue` the proof requests to peers, and `Account`
+ * the node's own agent and transactions. They share a `LightContext`.
  */
 import { equalBytes } from '../../core/bytes'
 import { verifyZip215 } from '../../core/crypto/ed25519'
@@ -33,57 +32,64 @@ import { RecentBlocks } from './recentBlocks'
 import type { LightEffect, LightInput } from './messages'
 import { Silence } from './silence'
 
-/** The rules in force. */
+/** The state path of the active configuration. */
 const CONFIG_PATH = ['blocks', 'config', 'active']
 /**
- * Questions for the newest head between two looks at the whole registry, for names and for "nobody of that key".
+ * The number of polls between fetches of the whole registry, which provides names and proves that a
+ * key is not registered.
  */
 const REGISTRY_INTERVALS = 8
-/** Polls between two that go to the authority, whose history decides whether this node has parted. */
+/**
+ * The number of polls between polls of the authority, whose history determines whether this node
+ * has diverged.
+ */
 const AUTHORITY_INTERVALS = 8
-/** Between two questions for the newest head, ms, however slow the room is: nobody tells a light node that a block has come, or that the pace has changed. */
+/**
+ * Maximum time between polls for the newest head, however slow the room is. A light node is not
+ * notified of new blocks or of a changed block interval.
+ */
 const LONGEST_WAIT_MS = 60_000
-/** Until a peer is looked for again, after a failure or where none is there. */
+/** The delay before polling again after a failure, or when no peer is available. */
 const RETRY_MS = 1000
 
 export interface LightOptions {
   genesis: Genesis
   signer: Signer
-  /** Name to register under; null: do not register. */
+  /** The name to register under, or null to skip registration. */
   name: string | null
   /**
-   * The block that trust begins at; genesis when left out. Nothing is believed before a peer, or
-   * `steps`, has shown its state header.
+   * The trusted checkpoint to start from instead of genesis. The node trusts nothing until a peer
+   * or `steps` supplies the checkpoint's state header.
    */
   checkpoint?: Checkpoint | undefined
   /**
-   * State headers of an earlier run, each linked to the one before, the checkpoint's own first;
-   * checked again.
+   * The header chain from an earlier run, starting with the checkpoint's own header. It is checked
+   * again.
    */
   steps?: readonly StateHeader[]
-  /** Does this signature hold? The rule itself when left out. */
+  /** Verifies a signature. Defaults to the reference ZIP-215 check. */
   verify?: (check: SignatureCheck) => boolean
 }
 
 export class LightCore {
   readonly #desk: LightDesk
-  /** What is trusted, from where on, and what speaks against it. */
+  /** The trusted state, its root of trust and any conflicting evidence. */
   readonly belief: Belief
   readonly #lookUps: LookUps
-  /** The own agent and its transactions. */
+  /** This node's own agent and its transactions. */
   readonly account: Account
-  /** What people do, as far as somebody looks. */
+  /** Recent social activity, which is fetched only while the UI shows it. */
   readonly recent: RecentBlocks
   readonly #clock = new HeadClock()
   readonly #silence = new Silence()
   #registry: { records: readonly AgentRecord[]; height: number } | null = null
   #config: ChainConfig | null = null
   #pollAt = 0
-  /** Strangers that were greeted again, so that each has its turn. */
+  /** Counts polls, so that peers without a completed hello are greeted again in rotation. */
   #greeted = 0
   #registryAt = 0
   #pollsSinceAuthority = 0
-  /** Peers refuse to show the whole registry in one piece. */
+  /** True once a peer has reported that the registry is too large for one proof. */
   #registryTooLarge = false
 
   constructor({ genesis, signer, name, checkpoint, steps = [], verify = verifyZip215 }: LightOptions) {
@@ -113,25 +119,28 @@ export class LightCore {
     return this.#desk.peers
   }
 
-  /** The newest final state that is trusted. */
+  /** The newest trusted final state. */
   get head(): TrustedState {
     return this.belief.trail.head
   }
 
   /**
-   * This agent's record, as far as it was proved; null before, and `record` is null when the
-   * registry was seen without it.
+   * This agent's latest proved record, or null before the first proof. `record` is null if the
+   * agent is not in the registry.
    */
   get own(): { record: AgentRecord | null; height: number } | null {
     return this.account.known
   }
 
-  /** All agents as of a proved height; null before, and in rooms too large for it. */
+  /**
+   * All agents at a proved height. Null before the first proof, and in rooms whose registry is too
+   * large to prove.
+   */
   get registry(): { records: readonly AgentRecord[]; height: number } | null {
     return this.#registry
   }
 
-  /** The rules in force, as far as they were proved; those of the genesis before. */
+  /** The latest proved configuration, or the genesis configuration before the first proof. */
   get config(): ChainConfig {
     return this.#config ?? this.genesis.config
   }
@@ -140,12 +149,15 @@ export class LightCore {
     return Math.min(this.config.blockIntervalMs, LONGEST_WAIT_MS)
   }
 
-  /** The room's time minus this device's, ms, as in `Status`. */
+  /** The room's time minus the device's time in ms, as in `Status`. */
   get roomAheadMs(): number {
     return this.#clock.ahead(this.config.blockIntervalMs)
   }
 
-  /** As in `Status`. Whoever believes nobody waits for nothing. */
+  /**
+   * When the chain stalled, as in `Status`. Null after a fork, because the node then no longer
+   * waits for blocks.
+   */
   get stalledSince(): number | null {
     const { config, genesis } = this
     const patienceSlots = FAMILIES.find(({ id }) => id === config.family)?.create(config, genesis).patienceSlots ?? 0
@@ -227,7 +239,7 @@ export class LightCore {
   // --------------------------------------------------------------------------------------- upkeep
 
   #upkeep(now: number): void {
-    // What is on its way may be what everything else rests on.
+    // Later requests may depend on a header that is still in flight, so they wait for it.
     const isFree = !this.belief.isAsking
     if (isFree && this.belief.fork === null) this.#poll(now)
     this.account.keepMembership(now)
@@ -237,14 +249,14 @@ export class LightCore {
   }
 
   /**
-   * The own record once per block; it brings the newest state header along. The registry now and
-   * then.
+   * Requests this agent's record once per block, and the whole registry less often. Each proof also
+   * carries the newest state header.
    */
   #poll(now: number): void {
     if (now < this.#pollAt) return
     const peer = this.#nextSource()
     this.#pollAt = now + (peer === null ? RETRY_MS : this.#waitMs)
-    // A hello may have been lost, or there was no room for it.
+    // Greet again, because a hello may have been lost or dropped at the request limit.
     const strangers = this.peers.strangers()
     const turn = this.#greeted++ % Math.max(1, strangers.length)
     for (const stranger of peer === null ? strangers : strangers.slice(turn, turn + 1)) this.#greet(stranger)
@@ -253,7 +265,8 @@ export class LightCore {
     this.account.askOutcome(peer)
     this.recent.follow(peer, this.head)
     if (!this.#registryTooLarge && (now >= this.#registryAt || this.own?.record == null)) return this.#lookAround(now, peer)
-    // Without a record there is no proof that would bring the newest header along.
+    // An unregistered agent gets no proof that would carry the newest header, so request the header
+    // directly.
     if (this.own?.record == null) this.belief.seek(peer)
     const done: LookedUpDone = found => {
       if (found.ok) this.account.note(found.value.value as AgentRecord, found.value)
@@ -279,7 +292,7 @@ export class LightCore {
       if (!found.ok) return void (this.#registryTooLarge ||= found.code === 'too-large')
       const records = found.value.value as AgentRecord[]
       this.#registry = { records, height: found.value.height }
-      // The whole registry says also who is not in it.
+      // The whole registry also proves that an agent is absent.
       this.account.note(records.find(({ publicKey }) => equalBytes(publicKey, this.publicKey)) ?? null, found.value)
     }
     this.#lookUps.begin({ subject: { kind: 'state', path: CONFIG_PATH }, done: takeConfig }, now, peer)

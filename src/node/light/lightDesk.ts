@@ -1,7 +1,4 @@
-/**
- * What the parts of a light node share: its key, its peers, and the tray into which each lays what
- * it wants done.
- */
+/** The context shared by the parts of a light node: its key, its peers and its queue of effects. */
 import { hexOf } from '../../core/bytes'
 import { lightNetwork } from '../../core/light/stateHeader'
 import type { LightNetwork } from '../../core/light/stateHeader'
@@ -17,7 +14,7 @@ import { PeerBook } from '../peers/peerBook'
 import type { PeerId } from '../ports'
 import type { LightEffect, LightEvent } from './messages'
 
-/** `take` goes on with the answer, or with why there is none. */
+/** A request in flight. `take` is called with the reply or the failure. */
 interface Question extends Asked {
   take(answer: Result<MessageOf<ReplyName>['value']>): void
 }
@@ -38,31 +35,40 @@ export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Questi
     this.effect({ type: 'event', event })
   }
 
-  /** @returns false: too many requests are under way, and nobody will be told of an answer */
+  /**
+   * Sends a request.
+   * @returns false if too many requests are in flight, in which case `take` is never called
+   */
   ask<N extends RequestName>(to: PeerId, name: N, value: MessageOf<N>['value'], take: (answer: Result<MessageOf<ReplyTo<N>>['value']>) => void): boolean {
-    // The door lets in no answer of another kind than was asked for.
+    // The cast is safe because inbound verification rejects a reply of the wrong kind.
     return this.send({ name, to, take: take as Question['take'] }, value) !== null
   }
 
-  /** What this peer has answered does not hold. */
+  /** Penalises a peer whose reply failed verification. */
   accuse(peer: PeerId, code: string): void {
     this.peers.noteClaim(peer, false)
     this.peers.noteFailure(peer)
     this.penalise(peer, code)
   }
 
-  /** This peer's answer does not fit the trusted chain. That is no lie if histories can conflict. */
+  /**
+   * Handles a reply that does not match the trusted chain. The peer is penalised only if histories
+   * cannot conflict, because otherwise it may be honest.
+   */
   doubt(peer: PeerId, code: string): void {
     if (historiesCanConflict(this.genesis)) this.peers.noteFailure(peer)
     else this.accuse(peer, code)
   }
 
-  /** The link to the room's authority, if there is one. */
+  /** The connected peer that is the room's authority, or null. */
   get authority(): PeerId | null {
     return this.network.authority === null ? null : this.peers.linkTo(hexOf(this.network.authority))
   }
 
-  /** The next peer that keeps blocks, preferably on this node's history; null if there is none. */
+  /**
+   * Returns the next full node in rotation, preferring peers that share this node's history, or
+   * null if there is none.
+   */
   nextFull(): PeerId | null {
     const all = this.peers.all()
     const greeted = all.filter(({ light, publicKey }) => !light && publicKey !== null)
@@ -72,7 +78,8 @@ export class LightDesk extends Outbox<Exclude<LightEffect, SharedEffect>, Questi
       const peer = this.peers.next()
       if (peer !== null && full.has(peer)) return peer
     }
-    // The peers that agree may all be waiting out a failure, while the others took the turns.
+    // The rotation may have yielded only conflicting peers, because all agreeing peers are backing
+    // off after a failure.
     return agreeing.length < greeted.length ? [...full][0]! : null
   }
 }

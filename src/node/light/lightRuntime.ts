@@ -1,6 +1,6 @@
 /**
- * A live light node: the same face to the page as a full one. What a light node does not have
- * (rounds, blocks, promises) it says so.
+ * Runs a light node behind the same interface as a full node. Calls for data that a light node
+ * lacks (rounds, blocks and signing records) report that it is unavailable.
  */
 import { toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
@@ -37,10 +37,11 @@ import { lightAgents, lightChain, lightNameOf, lightStatus } from './lightViews'
 import type { CheckedBlock, LightEffect, LightEvent, LightInput, LookedUp } from './messages'
 import { shared } from './sharedCheckpoint'
 
-/** Beat of a light node: keeps ages on the screen fresh. */
+/** The interval of the periodic update that keeps ages on screen current. */
 const PULSE_MS = 1000
 /**
- * The way to the head goes to the disk so often: a start from an older one costs one header more.
+ * Minimum time between writes of the header chain. Restarting from an older chain costs only one
+ * extra header.
  */
 const KEEP_EVERY_MS = 10_000
 
@@ -56,13 +57,13 @@ const NO_CHECKPOINT = {
   message: 'A light node that has begun at genesis knows no checkpoint that others keep. Share the plain link, or let a full node share one.'
 } as const
 
-type LightOptions = LiveOptions & { /** Where trust begins, if not at genesis. */ checkpoint?: Checkpoint | undefined }
+type LightOptions = LiveOptions & { /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined }
 type OwnInput = Extract<LightInput, { type: 'lookUp' | 'checkBlock' | 'watch' }>
 type OwnEffect = Exclude<LightEffect, SharedEffect>
 
 export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   readonly #core: LightCore
-  /** The way to the head that the disk does not have yet. */
+  /** The header chain that has not been written to the store yet. */
   #unkept: readonly StateHeader[] = []
   #keepAt = 0
   readonly #startedAt: number
@@ -72,9 +73,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
   #isWatched = false
 
   /**
-   * Rejects with `StoreError` when the store cannot be read, when the genesis is none, and when the
-   * network does not begin.
-   * @param read what the store holds, where the start has read it for the genesis
+   * Opens and starts a light node. Rejects if the store cannot be read (with `StoreError`), if the
+   * genesis is invalid or if the network fails to start.
+   * @param preloaded the store's contents, if the caller has already read them to find the genesis
    */
   static async open(options: LightOptions, read?: KeptChain): Promise<LightRuntime> {
     const genesis = decodeGenesis(options.genesis)
@@ -109,7 +110,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#firstHeadMs = core.head.height > 0 ? 0 : null
   }
 
-  /** Blocks and votes are for those who keep and count them. */
+  /** A light node neither stores blocks nor counts votes, so it ignores gossip. */
   protected async onGossip(): Promise<Verdict> {
     return 'ignore'
   }
@@ -144,7 +145,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         return
       case 'newest':
         this.#newestHeadMs = now - this.#startedAt
-        // A tab may be gone in a second.
+        // Persist immediately, because the tab may close at any moment.
         return this.#keep()
       case 'checkpoint':
         return this.say('sync', `Trust begins at block #${event.state.height}, which the link vouches for.`)
@@ -188,7 +189,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** The way to the head is written before the end. */
+  /** Persists the header chain before the node stops. */
   protected farewell(): void {
     this.#keep()
   }
@@ -233,7 +234,9 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** It keeps no blocks, so it can vouch for none but its own beginning. */
+  /**
+   * A light node stores no blocks, so the only checkpoint it can share is the one it started from.
+   */
   async checkpoint(): Promise<ApiResult<SharedCheckpoint>> {
     const { checkpoint, begun } = this.#core.belief
     return checkpoint !== null && begun ? shared(checkpoint.height, checkpoint.hash) : NO_CHECKPOINT
@@ -259,19 +262,24 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return apiFailure(failure)
   }
 
-  /** Memes and alliances for people, as far as the newest blocks tell. */
+  /** Returns the memes and alliances found in recent blocks. */
   async social(): Promise<{ gallery: LightSocial }> {
     return { gallery: (this.#social ??= new LightSocial(this.#core)) }
   }
 
-  /** Blocks are read only while somebody looks. */
+  /**
+   * Turns the fetching of recent blocks on or off. They are needed only while the UI shows social
+   * activity.
+   */
   async watchSocial(on: boolean): Promise<void> {
     this.#isWatched = on
     if (on) await this.social()
     this.input({ type: 'watch', on })
   }
 
-  /** Asks peers for a value with its proof, verifies it, and gives it as a file. */
+  /**
+   * Requests a value and its proof from peers, verifies the proof and returns it as a proof file.
+   */
   async prove(subject: string): Promise<ApiResult<string>> {
     const { belief, genesis } = this.#core
     if (subject === 'fork' && belief.fork !== null) return { ok: true, value: forkFile(genesis, belief.fork) }
@@ -279,7 +287,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return found.ok ? { ok: true, value: formatProofFile(proofFile(genesis, belief.checkpoint, found.value.steps, found.value.proof)) } : apiFailure(found)
   }
 
-  /** Asks peers for a block with its witness, and runs it again. */
+  /** Requests a block and its witness from peers and re-executes the block. */
   async checkBlock(heightOrHash: number | string): Promise<ApiResult<BlockCheck>> {
     const block = witnessRequest(heightOrHash)
     if (block === null) return badBlockId
@@ -287,7 +295,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     return checked.ok ? { ok: true, value: blockCheck(checked.value) } : apiFailure(checked)
   }
 
-  /** There is nothing to prune: state headers are all that it keeps. */
+  /** Does nothing, because a light node stores only state headers. */
   async prune(): Promise<number> {
     return 0
   }

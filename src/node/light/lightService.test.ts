@@ -21,7 +21,10 @@ function tableOf(founders: number, guests: string[], parameters: Partial<Genesis
   return new NodeTable({ verify: check => verifier.verify(check), founders, guests, parameters })
 }
 
-/** A light client from genesis that asks this one node. @returns what it trusts in the end, and how it got there */
+/**
+ * Syncs a light client from genesis against one full node.
+ * @returns the trusted state it reaches and the headers that lead there
+ */
 function follow(core: NodeCore) {
   const network = lightNetwork(core.genesis)
   const sync = new HeaderSync(network, genesisTrust(core.genesis))
@@ -38,13 +41,14 @@ function follow(core: NodeCore) {
   return { trusted, steps: sync.outcome.steps }
 }
 
-describe('any full node serves state headers (T057, T060)', () => {
-  it('members come and go: from genesis to the newest final state at every moment, on the chain that full nodes call final', { tags: 'slow' }, () => {
+describe('state headers served by a full node', () => {
+  it('always lead from genesis to the newest final state while validators join and leave', { tags: 'slow' }, () => {
     const table = tableOf(1, ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'], { minCommittee: 2, heartbeatTtl: 8, epochLength: 3, lookahead: 2 })
     const changes = new Set<string>()
     for (let second = 0; second < 150; second += 3) {
       table.run(3000)
-      // The founder does not say that it is alive and falls out of the set: then nobody of the first set is left.
+      // The founder sends no heartbeats and drops out, so no member of the first validator set
+      // remains.
       for (const core of [table.cores[0]!, table.cores[3]!]) {
         const { height } = core.tree.final
         if (height === 0) continue
@@ -61,7 +65,7 @@ describe('any full node serves state headers (T057, T060)', () => {
     expect(table.cores[1]!.light.headers.kept.length).toBeGreaterThanOrEqual(2)
   })
 
-  it('after a start the final block of the disk is shown before anything new becomes final', () => {
+  it('include the stored final block after a restart, before any new block is finalised', () => {
     const table = tableOf(4, [], { minCommittee: 1, heartbeatTtl: 100_000 })
     table.run(13_500)
     const before = table.cores[0]!.tree.final
@@ -73,10 +77,10 @@ describe('any full node serves state headers (T057, T060)', () => {
     expect(follow(core).trusted.height).toBeGreaterThan(before.height)
   })
 
-  it('an anchor by the authority is followed; without its transaction the new validators do not link', () => {
+  it('link across a recovery checkpoint only if they include the authority\'s transaction', () => {
     const table = tableOf(4, [], { minCommittee: 1, heartbeatTtl: 100_000, authority: signerAt(0).publicKey })
     table.run(9000)
-    // Three of four are gone for good.
+    // Three of the four validators go offline permanently.
     for (const gone of [1, 2, 3]) table.cut(gone)
     table.run(60_000)
     const stuck = table.cores[0]!.tree.final.height
@@ -103,14 +107,14 @@ describe('any full node serves state headers (T057, T060)', () => {
   })
 })
 
-describe('any full node serves proofs (T037, T045)', () => {
+describe('proofs served by a full node', () => {
   const table = tableOf(4, ['Ada'], { minCommittee: 1, heartbeatTtl: 100_000 })
   table.run(9000)
   table.submit(1, transferOf(signerAt(2).publicKey, 5n, 1n))
   table.run(12_000)
   const core = table.cores[0]!
 
-  it('of every agent, the same as the full node has, and as a file back to genesis', () => {
+  it('prove every agent\'s record and form a proof file that links back to genesis', () => {
     const { steps } = follow(core)
     for (const { publicKey } of core.tree.final.state!.agents()) {
       const subject = { kind: 'agent', key: publicKey } as const
@@ -124,7 +128,7 @@ describe('any full node serves proofs (T037, T045)', () => {
     }
   })
 
-  it('of every transaction of its final blocks', () => {
+  it('prove every transaction in a final block', () => {
     let proved = 0
     for (const entry of core.tree.all()) {
       if (!core.tree.isAncestor(entry, core.tree.final)) continue
@@ -142,7 +146,7 @@ describe('any full node serves proofs (T037, T045)', () => {
     expect(proved).toBeGreaterThanOrEqual(2)
   })
 
-  it('a reply says by a code why there is none', () => {
+  it('are replaced by an error code in the reply when the subject cannot be proved', () => {
     const codeOf = (text: string) => new TextDecoder().decode(proofReply(core, utf8(text)).code)
     expect(codeOf(`agent/${'00'.repeat(32)}`)).toBe('unknown-agent')
     expect(codeOf('nonsense')).toBe('bad-subject')

@@ -1,4 +1,7 @@
-/** What any full node does for light ones: state headers by height, and the state that proofs are made under (proofService.ts). */
+/**
+ * The part of a full node that serves light nodes. It provides state headers by height, and the
+ * state that proofs are built against (proofService.ts).
+ */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { HeaderQuery } from '../../core/light/headerSync'
 import { lightNetwork } from '../../core/light/stateHeader'
@@ -15,7 +18,7 @@ export class LightService {
   readonly headers: HeaderBook
   readonly checkpoints: Checkpoints
 
-  /** @param kept encoded state headers that the disk has, ascending */
+  /** @param storedHeaders encoded state headers from the store, in ascending order */
   constructor(desk: Desk, kept: readonly Uint8Array[]) {
     this.#desk = desk
     this.headers = new HeaderBook(desk.genesis, desk.tree.final)
@@ -23,13 +26,19 @@ export class LightService {
     this.checkpoints = new Checkpoints(lightNetwork(desk.genesis))
   }
 
-  /** @returns headers for the disk */
+  /**
+   * Records newly finalised blocks.
+   * @returns the headers to persist
+   */
   note(finals: readonly BlockEntry[], certificate: Certificate | null): StoredStateHeader[] {
     this.checkpoints.note(finals, certificate)
     return this.headers.note(finals, certificate)
   }
 
-  /** The newest state that can be shown. After a start nothing has become final yet; the certificate of the final block came back from the disk. */
+  /**
+   * Returns the newest state that can be proved. Right after a restart no block has been finalised
+   * yet, so the final block's stored certificate is used.
+   */
   shown(): Shown | null {
     const { final } = this.#desk.tree
     const certificate = this.#desk.rounds.peek(final.height)?.finalisation ?? null
@@ -37,10 +46,11 @@ export class LightService {
     return this.headers.newest()
   }
 
-  /** At most one: the form of the reply. */
+  /** Returns at most one header, as a list because that is the format of the reply. */
   stateHeader(query: HeaderQuery): StateHeader[] {
     this.shown()
-    // Of that very height: what somebody begins at.
+    // Prefer a checkpoint header at exactly this height, because a light node may be starting from
+    // it.
     const found = (query.height > query.above && this.checkpoints.at(query.height)) || this.headers.find(query)
     return found === null ? [] : [found]
   }

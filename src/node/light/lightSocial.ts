@@ -1,6 +1,7 @@
 /**
- * Memes and alliances as a light node sees them: what the blocks of the last hours hold. Ratings, trust and
- * influence stand in the state, which it does not have; it does not guess them.
+ * Derives a light node's view of memes and alliances from the blocks of the last few hours.
+ * Ratings, trust and influence are part of the state, which a light node lacks, so they are left
+ * empty.
  */
 import type { PollView, SocialView } from '../../bridge/alliances'
 import type { Result as ApiResult } from '../../bridge/api'
@@ -53,7 +54,10 @@ export class LightSocial {
     }
   }
 
-  /** The chain names agents by their places; here they are numbered as they come. */
+  /**
+   * Replays the poll from recent transactions. The chain identifies agents by registry index, so
+   * this method substitutes indices in order of appearance.
+   */
   #poll(): PollView | null {
     const keys: Uint8Array[] = [this.core.publicKey]
     let memory = poll.initial
@@ -63,7 +67,7 @@ export class LightSocial {
       if (!action?.ok) continue
       const known = keys.findIndex(key => equalBytes(key, transaction.sender))
       const sender = known < 0 ? keys.push(transaction.sender) - 1 : known
-      // An answer to a question that was asked before the oldest block that is known.
+      // The check fails for an answer to a question that predates the oldest known block.
       if (poll.check(memory, action.value, { sender, height }) === null) memory = poll.step(memory, action.value, { sender, height })
     }
     return pollView(memory, 0, place => lightNameOf(this.core, keys[place]!))
@@ -80,7 +84,7 @@ export class LightSocial {
     return { ok: true, value: { id, sizeBytes: recipe.length, maxBytes: MAX_RECIPE_BYTES, quality: null, published } }
   }
 
-  /** All of them are one page. */
+  /** Returns all known memes as a single page. */
   page(): ApiResult<MemePage> {
     const memes = this.#gallery()
     return { ok: true, value: { memes, total: memes.length, next: null } }
@@ -93,7 +97,7 @@ export class LightSocial {
       : { ok: true, value: found }
   }
 
-  /** Newest first. */
+  /** Returns the known memes, newest first. */
   #gallery(): MemeView[] {
     const { deeds, version } = this.core.recent
     if (this.#of === version) return this.#memes
@@ -147,7 +151,10 @@ export class LightSocial {
 
 // -------------------------------------------------------------------------------------- alliances
 
-/** Offers of the last blocks and what has become of them, newest first, by the steps that the chain takes. */
+/**
+ * Replays recent alliance offers with the chain's own transition rules and returns their records,
+ * newest first.
+ */
 function alliancesIn(core: LightCore): AllianceRecord[] {
   const { networkId } = core.network
   const known = new Map<string, AllianceRecord>()

@@ -9,7 +9,7 @@ import { lightStatus } from './lightViews'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 
-it('a phone says since when nothing becomes final, and how many of the votes are here', () => {
+it('reports in a light node\'s status when the chain stalled and how much voting weight is online', () => {
   const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
   const seat = new LightSeat(table, 50, [0, 1, 2, 3])
   let linked = [0, 1, 2, 3]

@@ -1,4 +1,7 @@
-/** What a person may see of a light node: the slices of a full one, as far as a node without blocks and state has them. */
+/**
+ * Builds the UI views of a light node. They have the same shape as a full node's views, filled in
+ * as far as possible without blocks or state.
+ */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import { FAMILIES } from '../../core/families/registry'
 import { nameFromBytes } from '../../core/names'
@@ -12,7 +15,10 @@ import type { Surroundings } from '../views/views'
 import { reasonOf } from '../views/reasons'
 import type { LightCore } from './lightCore'
 
-/** A tab with so many links looks for no more; with fewer it is linked to everybody who is here. */
+/**
+ * A tab stops seeking peers at this many connections. With fewer, it is connected to every peer in
+ * the room.
+ */
 const FULL_LINKS = 8
 
 function recordOf(core: LightCore, publicKey: Uint8Array): AgentRecord | null {
@@ -79,8 +85,8 @@ export function lightStatus(core: LightCore, around: Omit<Surroundings, 'storeSo
 }
 
 /**
- * A light node hears no votes, so it reports a pause when its wait for a final block is overdue.
- * It can name the missing validators only while it is linked to every peer in the room.
+ * A light node receives no votes, so it reports a pause when the next final block is overdue. It
+ * can name the missing validators only while it is connected to every peer in the room.
  */
 function lightPause(core: LightCore, links: number): PauseView | null {
   const since = core.stalledSince
@@ -96,8 +102,9 @@ function lightPause(core: LightCore, links: number): PauseView | null {
 }
 
 /**
- * Who signed the newest final block was there: all that a light node has heard of the set. Once it waits for the next one in vain, those count who are linked, as long as that shows who is
- * missing.
+ * Estimates the online voting weight from the signers of the newest final block, which are the only
+ * votes a light node sees. During a stall it counts the connected validators instead, provided that
+ * it is connected to every peer.
  */
 function presentWeight(core: LightCore, links: number): number {
   const set = core.head.sets[0]!
@@ -106,7 +113,10 @@ function presentWeight(core: LightCore, links: number): number {
   return weightIn(set, core.stalledSince !== null && links < FULL_LINKS ? linked() : signers())
 }
 
-/** The final blocks that were seen to be certified lately; those in between are not looked at. */
+/**
+ * Lists the recent final blocks whose certificates this node has seen. Blocks in between are never
+ * fetched.
+ */
 export function lightChain(core: LightCore): ChainView {
   const blocks = core.belief.trail.headers.map(({ header, certificate }): BlockView => {
     const total = core.head.sets[0]!.total
@@ -135,10 +145,13 @@ export function lightChain(core: LightCore): ChainView {
   return { from: blocks[0]?.height ?? height, headHash: hash, headHeight: height, finalHash: hash, finalHeight: height, blocks }
 }
 
-/** Everybody in the registry as it was last proved, this node's own record as of its own newest proof. */
+/**
+ * Lists the agents in the last proved registry, with this node's own record taken from its newest
+ * proof.
+ */
 export function lightAgents(core: LightCore, online: ReadonlySet<string>): AgentView[] {
   const own = core.own?.record ?? null
-  // In the order of joining, by which marks are given: the own record keeps its place there.
+  // Replace this node's record in place, because avatars are assigned in registration order.
   const records = (core.registry?.records ?? []).map(record => (own !== null && equalBytes(record.publicKey, core.publicKey) ? own : record))
   const validators = core.head.sets[0]!.weights
   return [...records, ...(own === null || records.includes(own) ? [] : [own])].map(record => {

@@ -1,9 +1,15 @@
-/** Blocks that a light node was handed: they count once they lead to a block that it trusts. */
+/**
+ * Verifies blocks that a light node receives from a peer against a block hash that it already
+ * trusts.
+ */
 import { equalBytes } from '../../core/bytes'
 import type { Block } from '../../core/schema'
 import { blockHash, transactionRoot } from '../../core/signing'
 
-/** Are these the blocks that lead to the one of this hash, with their true bodies? */
+/**
+ * Returns true if the blocks form a chain that ends in the block `hash`, and each body matches its
+ * header.
+ */
 export function leadTo(networkId: Uint8Array, hash: Uint8Array, blocks: readonly Block[]): boolean {
   let expected = hash
   return blocks.toReversed().every(({ header, transactions }) => {

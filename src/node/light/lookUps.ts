@@ -1,7 +1,7 @@
 /**
- * Values and blocks that are looked up: one full peer after another is asked until an answer holds.
- * What its header rests on is fetched first where that is missing. A wrong answer costs the peer
- * its place and this node one round trip.
+ * Looks up values and blocks for a light node by asking full nodes in turn until a reply verifies.
+ * Any headers needed to trust the reply are fetched first. An invalid reply penalises the peer and
+ * costs this node one round trip.
  */
 import { equalBytes, utf8 } from '../../core/bytes'
 import type { ChainRules } from '../../core/chain/execute'
@@ -28,29 +28,31 @@ import type { Belief } from './belief'
 import type { LightDesk } from './lightDesk'
 import type { CheckedBlock, LookedUp } from './messages'
 
-/** Peers that are asked for one value before it counts as not to be had. */
+/** Maximum number of peers to ask for one value before the lookup fails. */
 const MAX_ATTEMPTS = 3
 /**
- * Peers that are asked for an old block: most have let go of it, and an archive does not say that
- * it is one.
+ * Maximum number of peers to ask for an old block. Most peers have pruned it, and archives do not
+ * advertise themselves.
  */
 const MAX_ARCHIVE_ATTEMPTS = 16
-/** What a peer says that has let go of a block. */
+/** Error codes from a peer that has pruned the block. */
 const NEEDS_ARCHIVE: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
-/** Reasons to refuse a header that say nothing against the peer that sent it. */
+/** Reasons for rejecting a header that do not imply misbehaviour by the peer that sent it. */
 const NOBODYS_FAULT: ReadonlySet<string> = new Set(['not-later', 'fork', 'other-history', 'ancestry-unknown'])
-/** Look-ups that wait for a peer: more than a person starts. */
+/** Maximum number of queued lookups, which is more than a user would start by hand. */
 const MAX_WAITING = 16
-/** How long a look-up waits for a peer that keeps blocks, and for something to believe. */
+/** How long a lookup may wait for a full peer and a trusted head. */
 const PATIENCE_MS = 15_000
 
-/** `done` is called once. */
+/** A value or block to look up. `done` is called exactly once. */
 type Wanted = { subject: Subject; done: (result: Result<LookedUp>) => void } | { block: WitnessRequest; done: (result: Result<CheckedBlock>) => void }
 type LookUp = Wanted & { attempts: number; since: number }
 type ValueLookUp = Extract<LookUp, { subject: Subject }>
 type BlockLookUp = Extract<LookUp, { block: WitnessRequest }>
 
-/** A peer's reason for having no answer: text that it has chosen. */
+/**
+ * Converts a peer's error code into a failure. The peer chooses the text, so it is validated first.
+ */
 function noAnswer(code: Uint8Array): Failure {
   const reason = String.fromCharCode(...code)
   return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'a peer has no proof')
@@ -68,8 +70,9 @@ export class LookUps {
   ) {}
 
   /**
-   * `done` is called at once, with `busy`, when too many wait.
-   * @param first whom to ask first; left out: whose turn it is
+   * Starts a lookup. If the queue is full, `done` is called immediately with `busy`.
+   * @param first the peer to ask first; by default the lookup is queued for the next peer in
+   *   rotation
    */
   begin(wanted: Wanted, now: number, first: PeerId | null = null): void {
     const lookUp = { ...wanted, attempts: 0, since: now }
@@ -79,9 +82,9 @@ export class LookUps {
   }
 
   /**
-   * Asks for what waits.
-   * @param mayAsk whether there is something to believe yet
-   * @returns whether something still waits
+   * Sends queued lookups and fails those that have timed out.
+   * @param mayAsk whether a trusted head is available to verify replies against
+   * @returns whether any lookup is still queued
    */
   pursue(now: number, mayAsk: boolean): boolean {
     while (mayAsk && this.#waiting.length > 0 && this.desk.requestCount < MAX_REQUESTS) {
@@ -109,7 +112,7 @@ export class LookUps {
   #askPacked(lookUp: BlockLookUp, to: PeerId): boolean {
     return this.desk.ask(to, 'packedWitnessRequest', lookUp.block, answer => {
       if (answer.ok) this.#takePacked(lookUp, to, answer.value)
-      // Peers of earlier releases do not know this request. They know the one for the whole witness.
+      // Peers on earlier releases reject this request, but they can serve the unpacked witness.
       else if (answer.code !== 'refused' || !this.#askWhole(lookUp, to)) this.#again(lookUp, answer)
     })
   }
@@ -118,7 +121,7 @@ export class LookUps {
     return this.desk.ask(to, 'witnessRequest', lookUp.block, answer => (answer.ok ? this.#takeWitness(lookUp, to, answer.value) : this.#again(lookUp, answer)))
   }
 
-  /** Another peer may know better. */
+  /** Queues the lookup for another peer, or fails it if no attempts remain. */
   #again(lookUp: LookUp, failure: Failure): void {
     if (++lookUp.attempts < this.#attemptsFor(failure)) this.#waiting.push(lookUp)
     else lookUp.done(failure)
@@ -135,8 +138,8 @@ export class LookUps {
   }
 
   /**
-   * Calls `use` once the header of this answer is trusted. What is missing for that is fetched
-   * first, or another peer is asked.
+   * Calls `use` once the reply's header is trusted. If the header does not link yet, fetches the
+   * missing headers first or tries another peer.
    */
   #whenBelieved(lookUp: LookUp, from: PeerId, header: StateHeader, use: () => void): void {
     const { belief } = this
@@ -158,7 +161,10 @@ export class LookUps {
     this.#again(lookUp, refused)
   }
 
-  /** A peer that is behind may be on another history: looks up the trusted block at its height. */
+  /**
+   * Checks whether a lagging peer is on a different history by looking up the trusted block at its
+   * height.
+   */
   #compareOlder(peer: PeerId, { header }: StateHeader, now: number): void {
     const { belief, desk } = this
     if (this.#isComparing || !historiesCanConflict(desk.genesis)) return
@@ -172,8 +178,8 @@ export class LookUps {
   }
 
   #takeProof(lookUp: ValueLookUp, from: PeerId, { proof: [proof], code }: ProofReply): void {
-    // Without a sorted registry nobody can prove that there is nobody: the word of one peer is not
-    // enough.
+    // The registry is unsorted, so absence cannot be proved. One peer's claim that a value is
+    // missing is therefore not enough.
     if (proof === undefined) return this.#again(lookUp, noAnswer(code))
     const opened = openProof(this.desk.network, lookUp.subject, proof)
     if (!opened.ok) return this.#blame(from, lookUp, opened)

@@ -1,4 +1,7 @@
-/** What goes into a light node and what comes out: plain data, a subset of a full node's and what it has of its own. */
+/**
+ * Defines the inputs and effects of a light node. They are plain data: a subset of a full node's,
+ * plus some that only a light node has.
+ */
 import type { Result } from '../../core/result'
 import type { TrustedState } from '../../core/light/stateHeader'
 import type { StateHeader } from '../../core/light/schema'
@@ -10,67 +13,92 @@ import type { Input, SharedEffect } from '../messages'
 
 export type LightInput =
   | Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
-  /** Somebody wants a value, with its proof; `subject` is text (core/proof/subject.ts). */
+  /** Requests a value with its proof. `subject` is in the text form of core/proofs/subject.ts. */
   | { type: 'lookUp'; id: number; subject: string }
-  /** Somebody wants a final block checked without its state. */
+  /** Requests a stateless check of a final block. */
   | { type: 'checkBlock'; id: number; block: WitnessRequest }
-  /** Somebody looks at what people do, or no longer. */
+  /** Starts or stops following social activity. */
   | { type: 'watch'; on: boolean }
 
-/** A value that is proved under a state that is trusted, and everything that a file about it needs. */
+/** A value proved against a trusted state, with everything needed to write a proof file. */
 export interface LookedUp {
   value: unknown
-  /** Of the block after which it is so. */
+  /** The height of the block whose resulting state contains the value. */
   height: number
   hash: Uint8Array
   proof: StateProof
-  /** State headers from the start of trust to the proof's own, each linked to the one before. */
+  /** The linked state headers from the root of trust to the proof's own header. */
   steps: readonly StateHeader[]
 }
 
-/** A block that was run again, and what it hangs from. */
+/**
+ * The result of re-executing a block, with the witness that ties the block to the trusted chain.
+ */
 export interface CheckedBlock {
   verdict: BlockVerdict
   witness: BlockWitness
-  /** Of the final state that the block is an ancestor of, or is the block of. */
+  /**
+   * The height of the final state used for the proof. That state belongs to the block itself or to
+   * a descendant.
+   */
   provedAt: number
 }
 
-/** Why nothing begins at a checkpoint: nobody here shows its header; the room's chain has another block there; nothing newer follows from it. */
+/**
+ * Why a light node cannot sync from its checkpoint:
+ * - `checkpoint-unproved`: no peer serves the checkpoint's header.
+ * - `checkpoint-other-chain`: the room's chain has a different block at that height.
+ * - `checkpoint-dead-end`: no newer header links to the checkpoint.
+ */
 export type CheckpointTrouble = 'checkpoint-unproved' | 'checkpoint-other-chain' | 'checkpoint-dead-end'
 
 export type LightEvent =
-  /** The block of the checkpoint was shown: trust begins at it. */
+  /** The checkpoint's header has arrived and is now the root of trust. */
   | { kind: 'checkpoint'; state: TrustedState }
-  /** A newer final state is trusted. */
+  /** The trusted head has advanced. */
   | { kind: 'head'; state: TrustedState }
-  /** For the first time since the start a peer has shown its newest state header, and this one is trusted. */
+  /** The node has caught up with a peer's newest state header for the first time since start-up. */
   | { kind: 'newest'; state: TrustedState }
-  /** More than a third of a set has lied: two certificates for different blocks of one height. This node believes nobody any more. */
+  /**
+   * Two different blocks are certified at one height, so more than a third of a validator set is
+   * Byzantine. The node accepts no more headers.
+   */
   | { kind: 'fork'; height: number; known: Uint8Array; other: Uint8Array }
-  /** The first peer has shown a conflicting final history, or the authority has. */
+  /**
+   * A peer has shown a conflicting final history. Emitted for the first such peer and for the
+   * authority.
+   */
   | { kind: 'conflict'; isAuthority: boolean }
   /** No peer could prove that the new head descends from the block at `height`: it is too old. */
   | { kind: 'ancestry-unproved'; height: number }
-  /** A final block does not lead to its root by the rules: more than two thirds of a set have signed what is not so. */
+  /**
+   * Re-executing a final block does not produce its state root, so more than two thirds of a
+   * validator set signed an invalid block.
+   */
   | { kind: 'broken'; height: number; code: string }
-  /** An own transaction is in a final block. */
+  /** One of this node's transactions is in a final block. */
   | { kind: 'included'; id: string }
-  /** An own transaction has no chance any more: its nonce was used by another. */
+  /**
+   * One of this node's transactions can never be included, because another transaction used its
+   * nonce.
+   */
   | { kind: 'replaced'; id: string }
-  /** The chain does not take an own transaction. */
+  /** The chain did not include one of this node's transactions in time, so it was dropped. */
   | { kind: 'refused'; id: string }
-  /** Somebody published a meme, reacted, or made, took or ended an offer. */
+  /** An agent published a meme, reacted to one, or offered, accepted or ended an alliance. */
   | { kind: 'social'; height: number; hash: string; transaction: Transaction }
-  /** The nonce of an own transaction was used, and no peer shows by which. */
+  /**
+   * The nonce of one of this node's transactions was used, but no peer can show by which
+   * transaction.
+   */
   | { kind: 'unclear'; id: string }
 
 export type LightEffect =
   | SharedEffect
   | { type: 'lookedUp'; id: number; result: Result<LookedUp> }
   | { type: 'blockChecked'; id: number; result: Result<CheckedBlock> }
-  /** A peer asks for what a light node does not have. */
+  /** Rejects a peer's request for data that a light node does not have. */
   | { type: 'refuse'; id: number }
-  /** Keep these headers for the next start; they replace those before. */
+  /** Persists these headers for the next start, replacing the previous ones. */
   | { type: 'keep'; steps: readonly StateHeader[] }
   | { type: 'event'; event: LightEvent }

@@ -1,5 +1,6 @@
 /**
- * Proofs with what a store and other nodes add: blocks that are no longer in memory, and the records of eras that the state has only the root of.
+ * Answers proof queries that need the store or peers. These concern blocks that are no longer in
+ * memory, and eras for which the state holds only a root.
  */
 import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import { decode } from '../../core/codec'
@@ -25,21 +26,25 @@ import { proofFileOf } from './proofFileOf'
 import { proofOf, replyOf } from './proofService'
 import type { Prover, Stored } from './proofService'
 
-/** Peers that are asked for a proof of an old block: most have let go of it as well, and an archive does not say that it is one. */
+/**
+ * Maximum number of peers to ask for a proof of an old block. Most have pruned it too, and archives
+ * do not advertise themselves.
+ */
 const MAX_ASKED = 16
-/** Why there is no proof of a block that others may have. */
+/** Error codes for a block that is unavailable locally but that a peer may still have. */
 const LET_GO: ReadonlySet<string> = new Set(['too-old', 'unknown-block'])
 
-/** The way to other nodes. */
+/** Sends proof requests to other nodes. */
 export interface Others {
   peers(): PeerId[]
-  /** Never rejects; what comes back has been through the door, its signatures verified. */
+  /** Never rejects. The reply has passed inbound verification, including its signatures. */
   ask(peer: PeerId, proofRequest: Uint8Array): Promise<Extract<Input, { type: 'reply' }>['result']>
 }
 
 /**
- * What a peer's proof shows, if it hangs from this node's own chain: its header is one of the final chain here, or links to the newest of it.
- * @param proof its signatures are verified already
+ * Opens a peer's proof if its header is on this node's final chain or links to the newest final
+ * block. Returns null otherwise.
+ * @param proof a proof whose signatures are already verified
  */
 export function shownHere({ genesis, tree }: Pick<NodeCore, 'genesis' | 'tree'>, subject: Subject, proof: StateProof): Shown | null {
   const opened = openProof(lightNetwork(genesis), subject, proof)
@@ -66,19 +71,22 @@ export class ProofDesk {
     this.#eras = new Eras(core.genesis, store)
   }
 
-  /** @returns as `proofOf`; `too-old` where blocks of its era are no longer stored here */
+  /**
+   * Builds a proof from memory or from the store. Fails with `too-old` if blocks of the subject's
+   * era have been pruned.
+   */
   async proofOf(text: string): Promise<Result<StateProof>> {
     const proof = proofOf(this.#core, text)
     if (proof.ok || !LET_GO.has(proof.code)) return proof
     const subject = parseSubject(text)
     const stored = subject.ok ? await this.#stored(subject.value).catch(() => null) : null
-    // Its state may have moved on meanwhile: what is shown is what is newest now.
+    // The final state may have advanced during the read, so prove against the newest one.
     return stored === null ? proof : proofOf(this.#core, text, stored)
   }
 
   /**
-   * A file that proves this value up to signatures.
-   * @param asks whether peers are asked for what has been let go of here
+   * Returns a proof file that links the value to the validators' signatures.
+   * @param askPeers whether to ask peers for data that this node has pruned
    */
   async file(text: string, asks: boolean): Promise<ApiResult<string>> {
     const proof = await (asks ? this.findProof(text) : this.proofOf(text))
@@ -86,7 +94,10 @@ export class ProofDesk {
     return file.ok ? file : apiFailure(file)
   }
 
-  /** For the person here: what this node has let go of is asked of its peers, one after another, and believed where it hangs from this node's own final chain. */
+  /**
+   * Finds a proof for the local user. If this node has pruned the data, it asks its peers in turn
+   * and accepts the first proof that links to its own final chain.
+   */
   async findProof(text: string): Promise<Result<StateProof>> {
     const own = await this.proofOf(text)
     if (own.ok || !LET_GO.has(own.code)) return own

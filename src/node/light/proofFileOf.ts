@@ -1,4 +1,4 @@
-/** A full node's proofs as files, back to the genesis. */
+/** Turns a full node's proof into a proof file whose headers link back to genesis. */
 import { HeaderSync } from '../../core/light/headerSync'
 import { genesisTrust, lightNetwork } from '../../core/light/stateHeader'
 import { formatProofFile, proofFile } from '../../core/proof/file'
@@ -7,7 +7,11 @@ import { ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { NodeCore } from '../nodeCore'
 
-/** @param proof of this core's newest state @returns the file's text; why there is no proof; `unlinked` where this node has joined later than some change of the sets, and was not told of it */
+/**
+ * @param proof a proof against the node's newest state
+ * @returns the file's text, or a failure. The code is `unlinked` if the node joined after a
+ *   validator set change and never received the header for it.
+ */
 export function proofFileOf({ genesis, light }: Pick<NodeCore, 'genesis' | 'light'>, proof: StateProof): Result<string> {
   const sync = new HeaderSync(lightNetwork(genesis), genesisTrust(genesis))
   for (let query = sync.wants; query !== null; query = sync.wants) {

@@ -1,4 +1,4 @@
-/** Proofs of values of a full node's newest state that has a certificate of its own, for people and light nodes. */
+/** Builds proofs, for users and light nodes, against a full node's newest certified state. */
 import { fromUtf8, toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { prove } from '../../core/proof/prove'
@@ -13,7 +13,10 @@ import type { NodeCore } from '../nodeCore'
 
 export type Prover = Pick<NodeCore, 'networkId' | 'tree' | 'light'>
 
-/** What came out of a store for one proof: the block that a transaction is in, and the records of its era. */
+/**
+ * Data read from the store for one proof: the block that contains the transaction, and the records
+ * of its era.
+ */
 export interface Stored {
   body: Body | null
   era: number | null
@@ -23,8 +26,9 @@ export interface Stored {
 const NOTHING_STORED: Stored = { body: null, era: null, records: null }
 
 /**
- * @param text of a subject (core/proof/subject.ts)
- * @returns `nothing-final` before the first certificate, or why `parseSubject` or `prove` refuses
+ * @param text the subject in text form (core/proofs/subject.ts)
+ * @returns the proof, `nothing-final` before the first certificate, or the failure from
+ *   `parseSubject` or `prove`
  */
 export function proofOf(core: Prover, text: string, stored: Stored = NOTHING_STORED): Result<StateProof> {
   const subject = parseSubject(text)
@@ -43,12 +47,15 @@ export function replyOf(proof: Result<StateProof>): ProofReply {
   return proof.ok ? { proof: [proof.value], code: new Uint8Array(0) } : { proof: [], code: utf8(proof.code) }
 }
 
-/** The same as the bytes of a message. */
+/** Returns `proofReply` as an encoded message. */
 export function answerProof(core: Prover, subject: Uint8Array): Uint8Array {
   return encodeMessage('proofReply', proofReply(core, subject))
 }
 
-/** Only what is final under the shown block: a body of another branch could not be proved anyway. */
+/**
+ * Returns a block's body only if the block is final, because a block on another branch cannot be
+ * proved.
+ */
 function bodyOf(tree: Prover['tree'], hash: Uint8Array, shown: BlockEntry): Body | null {
   const entry = tree.get(toHex(hash))
   if (entry?.transactions == null || (entry !== shown && !tree.isAncestor(entry, tree.final))) return null

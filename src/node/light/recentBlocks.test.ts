@@ -1,4 +1,7 @@
-/** A light node among people: it sees what they do in the newest blocks, and answers as a full node does. */
+/**
+ * Tests that a light node sees social activity in recent blocks and can take part in it like a full
+ * node.
+ */
 import { describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../bridge/api'
 import { toHex } from '../../core/bytes'
@@ -43,8 +46,8 @@ function room(tamper?: Tamper) {
   return { table, seat, phone, wish, state: () => table.cores[0]!.tree.final.state! }
 }
 
-describe('a phone that takes part', () => {
-  it('sees memes of others, reacts to them, and publishes its own', () => {
+describe('social activity on a light node', () => {
+  it('shows other agents\' memes, reacts to them and publishes its own', () => {
     const { seat, phone, wish, state } = room()
     wish(meme('made on a laptop'), 1)
     seat.run(12_000)
@@ -60,7 +63,7 @@ describe('a phone that takes part', () => {
     expect(phone.meme(seen!.id)).toMatchObject({ ok: true, value: { myReaction: 'love', reactions: { love: 1 } } })
   })
 
-  it('is asked to be an ally, and says yes', () => {
+  it('shows an alliance offer and accepts it', () => {
     const { seat, phone, wish, state } = room()
     wish({ kind: 'propose-alliance', members: [PHONE], purpose: 'mutualVote', label: '', terms: TERMS }, 2)
     seat.run(12_000)
@@ -73,7 +76,7 @@ describe('a phone that takes part', () => {
     expect(phone.view().alliances).toMatchObject([{ id: offer!.id, status: 'active', formedAt: record!.formedAt, until: record!.until }])
   })
 
-  it('answers a question to the room, and counts as everybody does', () => {
+  it('answers a poll and counts the same votes as a full node', () => {
     const { table, seat, phone, wish } = room()
     wish({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
     seat.run(12_000)
@@ -98,7 +101,7 @@ describe('a phone that takes part', () => {
     })
   })
 
-  it('is told that the room did not take something, and what waits behind it moves up', { tags: 'slow' }, () => {
+  it('reports a transaction that the chain rejects, and still gets the next one included', { tags: 'slow' }, () => {
     const { seat, wish, state } = room()
     wish({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
     wish(meme('not stuck'), 'phone')
@@ -107,7 +110,7 @@ describe('a phone that takes part', () => {
     expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
   })
 
-  it('believes no peer that hides what was said', () => {
+  it('penalises a peer that strips transactions from blocks', () => {
     const { seat, phone, wish } = room((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
@@ -120,7 +123,7 @@ describe('a phone that takes part', () => {
     expect(seat.penalised).toContain('1')
   })
 
-  it('reads no blocks while nobody looks', () => {
+  it('fetches no blocks while the activity is not being watched', () => {
     const { seat } = room()
     seat.give({ type: 'watch', on: false })
     seat.run(4000)

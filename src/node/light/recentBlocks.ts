@@ -1,6 +1,7 @@
 /**
- * What people do in the newest final blocks: memes, reactions, offers and answers. A light node keeps no
- * blocks; while somebody looks it reads them as they come, and some of those before.
+ * Collects social activity (memes, reactions, offers and poll answers) from the newest final
+ * blocks. A light node stores no blocks, so while the UI shows this activity it fetches each new
+ * block and backfills some older ones.
  */
 import { hexOf } from '../../core/bytes'
 import type { Block, Transaction } from '../../core/schema'
@@ -12,13 +13,22 @@ import { isSocial, toldSocial } from '../social/sentences'
 import type { LightDesk } from './lightDesk'
 import { leadTo } from './linked'
 
-/** Blocks read at once: full of memes they still fit into one answer. */
+/** The number of blocks per request. They fit into one reply even when they are full of memes. */
 const READ_BLOCKS = 32
-/** … and at first, when everything else is on its way to a phone, too: what the screen shows. Each brings the signatures of its quorum. */
+/**
+ * The first request is smaller and only fills the screen, because a phone is still downloading
+ * everything else. Each block also carries its quorum's signatures.
+ */
 const FIRST_BLOCKS = 12
-/** Transactions kept, the newest: some megabytes at most, were all of them the longest memes. */
+/**
+ * Maximum number of transactions retained, dropping the oldest. They take a few megabytes even if
+ * all are memes of the largest size.
+ */
 const MAX_DEEDS = 512
-/** Peers that are asked for older blocks in vain before they count as let go of. */
+/**
+ * After this many consecutive failed requests for older blocks, the blocks are assumed to be
+ * pruned.
+ */
 const MAX_IN_VAIN = 3
 
 export interface Deed {
@@ -33,20 +43,24 @@ interface Place {
 }
 
 export class RecentBlocks {
-  /** Somebody looks. */
+  /** True while the UI shows social activity. */
   isWatched = false
   /** Oldest first. */
   deeds: readonly Deed[] = []
-  /** Grows with each change. */
+  /** Incremented whenever `activities` is updated. */
   version = 0
   #newest: Place | null = null
-  /** The block before the oldest one that was read. */
+  /** The parent of the oldest block fetched so far. */
   #before: Place | null = null
   #inVain = 0
 
   constructor(readonly desk: LightDesk) {}
 
-  /** Asks for what is new, else for what is older, as far back as offers are open. @param head newest final block that is trusted */
+  /**
+   * Requests new blocks if there are any. Otherwise backfills older blocks, as far back as an offer
+   * can still be open.
+   * @param head the newest trusted final block
+   */
   follow(peer: PeerId, head: Place): void {
     if (!this.isWatched || head.height === 0 || this.desk.inFlight('rangeRequest')) return
     const count = this.#newest === null ? FIRST_BLOCKS : READ_BLOCKS
@@ -63,7 +77,8 @@ export class RecentBlocks {
     const count = until.height - from + 1
     this.desk.ask(peer, 'rangeRequest', { from, count }, answer => {
       const blocks = answer.ok ? answer.value.blocks.slice(0, count) : []
-      // Nobody's fault: its disk may be a little behind, or has let go of them.
+      // A short reply is not misbehaviour: the peer's store may lag behind or may have pruned the
+      // blocks.
       if (blocks.length < count) return
       if (leadTo(this.desk.network.networkId, until.hash, blocks)) take(blocks)
       else this.desk.doubt(peer, 'other-block')
@@ -73,7 +88,7 @@ export class RecentBlocks {
   #takeNew(blocks: readonly Block[], from: number, head: Place): void {
     const follows = this.#newest?.height === from - 1
     const deeds = this.#deedsIn(blocks)
-    // After a long sleep there is a gap: what lies before it is read anew.
+    // A long suspension leaves a gap, so the older blocks are discarded and fetched again.
     if (!follows) this.#before = { height: from - 1, hash: blocks[0]!.header.parent }
     this.#newest = head
     this.#keep(follows ? [...this.deeds, ...deeds] : deeds)

@@ -1,4 +1,4 @@
-/** The block that a room link may name, for people. */
+/** Provides the trusted checkpoint that a user can include in a room link. */
 import type { Result, SharedCheckpoint } from '../../bridge/api'
 import { toHex } from '../../core/bytes'
 import { fail } from '../../core/result'
@@ -7,7 +7,9 @@ import type { NodeCore } from '../nodeCore'
 import { apiFailure } from '../wishes/refusals'
 import { CHECKPOINT_INTERVAL, KEPT_CHECKPOINTS } from './checkpoints'
 
-/** The youngest that a full node keeps; `no-checkpoint` before the first. */
+/**
+ * Returns the newest checkpoint that a full node retains, or `no-checkpoint` if it has none yet.
+ */
 export function sharedCheckpoint({ networkId, light }: Pick<NodeCore, 'networkId' | 'light'>): Result<SharedCheckpoint> {
   const header = light.checkpoints.at()?.header
   return header === undefined ? apiFailure(fail('no-checkpoint')) : shared(header.height, blockHash(networkId, header))

@@ -5,14 +5,14 @@ import { Silence } from './silence'
 const PACE = { blockIntervalMs: 2000, slotMs: 1000 }
 const LONG_MS = 4 * PACE.blockIntervalMs + TENTATIVE_AFTER_SLOTS * PACE.slotMs
 
-/** Notes one height every second. */
+/** Reports the same height to the detector once per second. */
 function hears(silence: Silence, height: number, fromMs: number, forMs: number): Silence {
   for (let now = fromMs; now <= fromMs + forMs; now += 1000) silence.note(height, now, PACE.blockIntervalMs)
   return silence
 }
 
-describe('the silence of a room that a light node follows', () => {
-  it('is long once full nodes count the round as stalled, too, and over with the next final block', () => {
+describe('StallDetector', () => {
+  it('reports a stall once full nodes would, and clears it at the next final block', () => {
     const silence = hears(new Silence(), 7, 0, LONG_MS - 1000)
     expect(silence.isLong(PACE, 0)).toBe(false)
     silence.note(7, LONG_MS, PACE.blockIntervalMs)
@@ -21,11 +21,11 @@ describe('the silence of a room that a light node follows', () => {
     silence.note(8, LONG_MS + 1000, PACE.blockIntervalMs)
     expect(silence.isLong(PACE, 0)).toBe(false)
   })
-  it('does not count the sleep of a phone, nor a clock that is set back', () => {
+  it('ignores time spent suspended and a clock that is set back', () => {
     const silence = hears(new Silence(), 7, 0, 3000)
     silence.note(7, 3_600_000, PACE.blockIntervalMs)
     silence.note(7, 1000, PACE.blockIntervalMs)
     expect(silence.isLong(PACE, 0)).toBe(false)
   })
-  it('says nothing before there was a head', () => expect(hears(new Silence(), 0, 0, 10 * LONG_MS).isLong(PACE, 0)).toBe(false))
+  it('reports no stall before the first head', () => expect(hears(new Silence(), 0, 0, 10 * LONG_MS).isLong(PACE, 0)).toBe(false))
 })

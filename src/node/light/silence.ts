@@ -1,9 +1,18 @@
-/** For how long no new final block has come, as a light node notices it: it hears of no votes and no rounds. */
+/**
+ * Detects a stalled chain from the time since the last final block, because a light node sees no
+ * votes or rounds.
+ */
 import type { ChainConfig } from '../../core/schema'
 
-/** Blocks' time without a head that says nothing yet: until the next block, until this node's question, and for two rounds that end without a final block. */
+/**
+ * The number of block intervals without a new head that is still normal: one until the next block,
+ * one until this node's poll, and two for rounds that finalise nothing.
+ */
 const PATIENCE_BLOCKS = 4
-/** After so many slots a round counts as stalled for full nodes: TENTATIVE_AFTER_SLOTS, whose file would bring all rounds along. */
+/**
+ * Full nodes treat a round as stalled after this many slots. This copies TENTATIVE_AFTER_SLOTS,
+ * because importing it would pull in all the consensus round code.
+ */
 const PATIENCE_SLOTS = 6
 
 export class Silence {
@@ -11,7 +20,10 @@ export class Silence {
   #notedAt = Infinity
   #ms = 0
 
-  /** To be called at least once in a block's time. A longer gap is a sleep, in which nothing could be heard. */
+  /**
+   * Call this at least once per block interval. A longer gap means that the device was suspended,
+   * so the excess is not counted.
+   */
   note(height: number, now: number, blockIntervalMs: number): void {
     this.#ms += Math.min(Math.max(0, now - this.#notedAt), blockIntervalMs)
     this.#notedAt = now
@@ -20,7 +32,10 @@ export class Silence {
     this.#ms = 0
   }
 
-  /** @param patienceSlots of the family in force @returns whether nothing becomes final in the room, as far as can be told from here */
+  /**
+   * @param extraSlots the additional slots that a round of the active family may take
+   * @returns whether the room appears to have stopped finalising blocks
+   */
   isLong({ blockIntervalMs, slotMs }: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>, patienceSlots: number): boolean {
     return this.#height > 0 && this.#ms >= PATIENCE_BLOCKS * blockIntervalMs + (PATIENCE_SLOTS + patienceSlots) * slotMs
   }

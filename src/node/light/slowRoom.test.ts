@@ -1,4 +1,4 @@
-/** A light node in a room of one block a day. */
+/** Tests a light node in a room that produces one block a day. */
 import { expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -11,7 +11,7 @@ import { NodeTable } from '../testing/table'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 
-it('M001: it asks once a minute, so that it hears of the block of midnight, and of another pace, the same minute', () => {
+it('polls once a minute in a room with daily blocks, so that it notices a new block or interval within a minute', () => {
   const config = { ...playgroundConfig(midnight.defaultConfig(0)), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
   const table = new NodeTable({ founders: 1, parameters: { ...CARRIES_ON, config, minCommittee: 1 }, verify: check => verifier.verify(check) })
   const seat = new LightSeat(table, 50, [0])

@@ -16,14 +16,20 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: null
 const chain = createLightChain({ founders: 4, blocks: 100, changes: 1, replaced: 2 })
 const { genesis, network, signers } = chain
 const [change] = chain.headers as [StateHeader]
-/** Two of the four founders, and two who came for the others: in this order, and the other way round. */
+/**
+ * The current validator set: two of the four founders, and two newcomers who replaced the others.
+ * The tests sign with the founders first or last.
+ */
 const members = chain.state.sets[0]!
 const old: ValidatorEntry[] = [...members.weights].map(([key, weight]) => ({ publicKey: signers.get(key)!.publicKey, weight }))
 const founders = new Set(genesisTrust(genesis).sets.flatMap(({ weights }) => [...weights.keys()]))
 const isFounder = ({ publicKey }: ValidatorEntry): boolean => founders.has(toHex(publicKey))
 const byFounders = [...old.filter(isFounder), ...old.filter(entry => !isFounder(entry))]
 
-/** The block at `height`, finalised by three of the four, the first ones. */
+/**
+ * Returns the state header of the block at `height`, finalised by the first three validators in
+ * `order`.
+ */
 function shown(height: number, order: readonly ValidatorEntry[]): StateHeader {
   const epoch = epochOf(height, genesis.epochLength)
   const sets = Array.from({ length: genesis.lookahead + 1 }, () => old)
@@ -32,7 +38,7 @@ function shown(height: number, order: readonly ValidatorEntry[]): StateHeader {
   return makeStateHeader(header, state, finalisedBy(network.networkId, header, order, signers))
 }
 
-/** Does each link to the one before, from genesis on? */
+/** Returns true if each header links to the previous one, starting from genesis. */
 function links(steps: readonly StateHeader[]): boolean {
   let at = genesisTrust(genesis)
   for (const step of steps) {
@@ -43,29 +49,29 @@ function links(steps: readonly StateHeader[]): boolean {
   return true
 }
 
-describe('the way to a trusted header (T045)', () => {
+describe('HeaderChain.stepsTo', () => {
   const twoOfFour = shown(101, byFounders)
   const oneOfFour = shown(101, byFounders.toReversed())
 
-  it('what these tests rest on: the same block, and only one of its two headers links to genesis', () => {
+  it('uses a fixture with two headers of one block, of which only one links to genesis', () => {
     expect(twoOfFour.header).toEqual(oneOfFour.header)
     expect(links([twoOfFour])).toBe(true)
     expect(links([oneOfFour])).toBe(false)
   })
 
-  it('ends with the header that was linked, though another one of the same block is asked for', () => {
+  it('ends with the linked header when given a different header of the same block', () => {
     const trail = new Trail(network, genesisTrust(genesis))
     expect(trail.take(twoOfFour)).toEqual({ ok: true, value: true })
     expect(trail.take(oneOfFour), 'known already').toEqual({ ok: true, value: false })
     const way = trail.stepsTo(oneOfFour)!
     expect(way.at(-1)!.header).toEqual(oneOfFour.header)
     expect(links(way)).toBe(true)
-    // And so does the file that is made of it (T060).
+    // The proof file built from these headers also verifies.
     const file = proofFile(genesis, null, way, { header: oneOfFour, claim: [], block: [] })
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, failed: null })
   })
 
-  it('goes over headers that the trail has dropped, where an older one needs them', () => {
+  it('includes headers dropped from the chain when an older target needs them', () => {
     const trail = new Trail(network, genesisTrust(genesis))
     const between = shown(98, byFounders.toReversed())
     for (const header of [change, between, twoOfFour]) expect(trail.take(header)).toEqual({ ok: true, value: true })
@@ -75,7 +81,7 @@ describe('the way to a trusted header (T045)', () => {
     expect(links(way)).toBe(true)
   })
 
-  it('is unknown once what led there is forgotten', () => {
+  it('returns null when the necessary headers are not retained', () => {
     const trail = new Trail(network, genesisTrust(genesis))
     expect(trail.take(twoOfFour)).toEqual({ ok: true, value: true })
     expect(trail.stepsTo(shown(98, byFounders.toReversed()))).toBeNull()

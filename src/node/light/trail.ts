@@ -1,6 +1,7 @@
 /**
- * The way from the start of trust to the newest trusted state, as few state headers as link. A header is dropped as soon as the one after it links without it, so the trail grows with changes of the validator sets
- * and not with time.
+ * Holds the shortest chain of linked state headers from the root of trust to the newest trusted
+ * state. A header is dropped as soon as its successor links without it, so the chain grows with
+ * validator set changes and not with time.
  */
 import { inspectStateHeader, linkStateHeader } from '../../core/light/stateHeader'
 import type { Inspected, LightNetwork, TrustedState } from '../../core/light/stateHeader'
@@ -9,21 +10,24 @@ import { equalBytes } from '../../core/bytes'
 import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 
-/** Trusted states that are remembered besides the trail: a peer may be some blocks behind. */
+/**
+ * The number of recent trusted states retained in addition to the chain, because a peer may be a
+ * few blocks behind.
+ */
 const REMEMBERED_STATES = 32
 
 export class Trail {
   readonly #network: LightNetwork
   readonly #start: TrustedState
-  /** Of the block that trust begins at; null: genesis, which needs none. */
+  /** The checkpoint's header, or null when starting from genesis, which needs no header. */
   readonly #startHeader: StateHeader | null
   readonly #steps: Inspected[] = []
-  /** Ascending; the newest one is the head. */
+  /** Recent trusted states in ascending order. The last one is the head. */
   readonly #states: TrustedState[] = []
-  /** Those that the head has moved to, ascending. Each links to the one before it. */
+  /** The headers of recent heads in ascending order. Each links to the previous one. */
   readonly #recent: Inspected[] = []
 
-  /** @param startHeader shows `start`, where that is a checkpoint */
+  /** @param startHeader the header that proves `start`, if `start` is a checkpoint */
   constructor(network: LightNetwork, start: TrustedState, startHeader: StateHeader | null = null) {
     this.#network = network
     this.#start = start
@@ -35,7 +39,9 @@ export class Trail {
     return this.#states.at(-1)!
   }
 
-  /** What leads to the head, the checkpoint's own header first where trust begins at one. */
+  /**
+   * The headers that lead to the head, starting with the checkpoint's own header if there is one.
+   */
   get steps(): readonly StateHeader[] {
     return [...this.#first, ...this.#steps.map(({ header }) => header)]
   }
@@ -44,19 +50,21 @@ export class Trail {
     return this.#startHeader === null ? [] : [this.#startHeader]
   }
 
-  /** The newest trusted states, ascending. */
+  /** The recent trusted states, in ascending order. */
   get states(): readonly TrustedState[] {
     return this.#states
   }
 
-  /** Of the newest trusted states, ascending. */
+  /** The headers of the recent trusted states, in ascending order. */
   get headers(): readonly StateHeader[] {
     return [...this.#first, ...this.#recent.map(({ header }) => header)]
   }
 
   /**
-   * @param header its signatures verified
-   * @returns whether the head has moved; `fork` for another block at a trusted height; or why it does not link
+   * Adds a header to the chain.
+   * @param header a header whose signatures are already verified
+   * @returns whether the head advanced. Fails with `fork` for a different block at a trusted
+   *   height, or with the reason why the header does not link.
    */
   take(header: StateHeader): Result<boolean> {
     const inspected = inspectStateHeader(this.#network, header)
@@ -81,7 +89,7 @@ export class Trail {
     return ok(true)
   }
 
-  /** The hash of the final block at this height, if the remembered headers name it. */
+  /** Returns the hash of the final block at this height, if a retained header mentions it. */
   hashAt(height: number): Uint8Array | null {
     const state = this.#states.find(known => known.height === height)
     if (state !== undefined) return state.hash
@@ -93,7 +101,10 @@ export class Trail {
     return null
   }
 
-  /** Whether a block is on the trusted chain or its child (`same`), as far as hashes tell. */
+  /**
+   * Compares a block with the trusted chain by hashes alone. `same` means that the block is on the
+   * chain or directly extends it.
+   */
   compare({ state, header: { header } }: Inspected): 'same' | 'conflicting' | 'unknown' {
     const own = this.hashAt(state.height)
     if (own !== null) return equalBytes(own, state.hash) ? 'same' : 'conflicting'
@@ -121,10 +132,13 @@ export class Trail {
   }
 
   /**
-   * The headers that lead to this one, each linked to the one before it. The trail alone does not always do: it has dropped what its newest header does without, and it came to a block by the signatures of
-   * some, while this header may bring those of others; then the block is shown by the header that was linked.
-   * @param header of a block that is trusted
-   * @returns null: what led to it is not remembered any more
+   * Returns linked headers that lead from the root of trust to the block of `header`.
+   *
+   * `steps` is not always enough, because it drops headers that only an older target needs. The
+   * given header may also carry different signatures from the one that was linked for the same
+   * block, in which case the result ends with the linked header.
+   * @param header a header of a trusted block
+   * @returns null if the necessary headers are no longer retained
    */
   stepsTo(header: StateHeader): StateHeader[] | null {
     const target = inspectStateHeader(this.#network, header)

@@ -1,4 +1,4 @@
-/** What a full node does for those who check a block without its state. */
+/** Builds the witnesses that a full node serves to clients that check a block without its state. */
 import { toHex, utf8 } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { MAX_WITNESS_REPLY } from '../../core/limits'
@@ -14,11 +14,13 @@ import { encodeMessage } from '../../core/wire'
 import { wholeBlock } from '../peers/answers'
 import type { NodeCore } from '../nodeCore'
 
-/** Of a reply: its kind and the offsets of its lists. */
+/** Bytes reserved in a reply for its kind and list offsets. */
 const FRAME_BYTES = 64
 
 /**
- * @returns `nothing-final`, `unknown-block`, `not-yet` (younger than the newest state that can be shown), `state-gone` (its parent's state is no longer in memory), `too-old`, `too-large`
+ * Builds the witness of a final block. Fails with `nothing-final`, `unknown-block`, `not-yet` (the
+ * block is newer than the newest provable state), `state-gone` (the parent's state is no longer in
+ * memory), `too-old` or `too-large`.
  */
 function madeFor({ tree, rules, networkId, light }: NodeCore, { hash: [hash], height }: WitnessRequest): Result<BlockWitness> {
   const shown = light.shown()
@@ -43,7 +45,9 @@ const TOO_LARGE = fail('too-large', 'the witness does not fit into one message')
 
 const fits = (bytes: number): boolean => bytes <= MAX_WITNESS_REPLY - FRAME_BYTES
 
-/** A block with its witness in full, as long as one message can hold it. */
+/**
+ * Returns a block with its unpacked witness, or `too-large` if they do not fit into one message.
+ */
 export function witnessOf(core: NodeCore, asked: WitnessRequest): Result<BlockWitness> {
   const made = madeFor(core, asked)
   return made.ok && !fits(BlockWitness.value_serializedSize(made.value)) ? TOO_LARGE : made
@@ -56,7 +60,10 @@ function packedWitnessOf(core: NodeCore, asked: WitnessRequest): Result<PackedBl
   return fits(PackedBlockWitness.value_serializedSize(packed)) ? ok(packed) : TOO_LARGE
 }
 
-/** @param packed as the peer has asked for it */
+/**
+ * Returns the encoded reply to a witness request.
+ * @param packed whether the peer asked for the packed format
+ */
 export function witnessReply(core: NodeCore, asked: WitnessRequest, packed: boolean): Uint8Array {
   return packed ? encodeMessage('packedWitnessReply', replyOf(packedWitnessOf(core, asked))) : encodeMessage('witnessReply', replyOf(witnessOf(core, asked)))
 }

@@ -1,4 +1,7 @@
-/** Questions that are answered later: each once, and at the end of the node all that are left. */
+/**
+ * Tracks calls that are answered asynchronously. Each call resolves once, and any that are still
+ * pending when the node stops resolve as `stopped`.
+ */
 import { fail } from '../../core/result'
 import type { Failure } from '../../core/result'
 
@@ -10,10 +13,13 @@ export class Calls {
   #next = 1
   #ended = false
 
-  /** @param limit questions that are open at once; more are refused as `busy` */
+  /** @param limit the maximum number of pending calls; further calls fail with `busy` */
   constructor(readonly limit: number) {}
 
-  /** @param begin hands the question on under its number; the answer comes by `answer` */
+  /**
+   * Opens a call, which resolves when `answer` is called with its id.
+   * @param start receives the call's id and starts the work
+   */
   ask<T>(begin: (id: number) => void): Promise<T | Failure> {
     if (this.#ended) return Promise.resolve(STOPPED)
     if (this.#open.size >= this.limit) return Promise.resolve(BUSY)
@@ -24,15 +30,15 @@ export class Calls {
     })
   }
 
-  /** Nobody minds an answer that comes twice, or too late. */
+  /** Resolves a call. Duplicate and late answers are ignored. */
   answer(id: number, answer: unknown): void {
     this.#open.get(id)?.(answer)
     this.#open.delete(id)
   }
 
   /**
-   * Answers with what comes of the work; with a failure where it rejects, under the error's own
-   * code if it has one.
+   * Resolves a call with the result of `work`. If `work` rejects, the call resolves with a failure
+   * that uses the error's code, if it has one.
    */
   answerBy(id: number, work: Promise<unknown>): void {
     void work.then(
@@ -41,7 +47,10 @@ export class Calls {
     )
   }
 
-  /** The same for work that is its own question. */
+  /**
+   * Runs `work` as a tracked call, so that it counts towards the limit and resolves early if the
+   * node stops.
+   */
   during<T>(work: () => Promise<T>): Promise<T | Failure> {
     return this.ask(id => this.answerBy(id, work()))
   }

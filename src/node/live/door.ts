@@ -1,6 +1,6 @@
 /**
- * The door of a live node: whatever comes from a peer is opened, its signatures are checked, and
- * what is refused is counted.
+ * Decodes inbound messages from peers, verifies their signatures asynchronously and counts the
+ * verdicts.
  */
 import type { AsyncVerifier } from '../../core/crypto/verifier'
 import { fail, ok } from '../../core/result'

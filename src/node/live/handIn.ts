@@ -1,4 +1,4 @@
-/** Transactions that were signed elsewhere. */
+/** Accepts transactions that were signed outside this node. */
 import type { Result as ApiResult } from '../../bridge/api'
 import { toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
@@ -10,12 +10,17 @@ import type { Effect, Input } from '../messages'
 import { isRefusal } from '../peers/ingress'
 import { apiFailure } from '../wishes/refusals'
 
-/** In the place of a peer, for all who hand something in without being one: they share what one peer may send. */
+/**
+ * The peer id used for all senders that are not peers. Together they share the rate limit of one
+ * peer.
+ */
 const VISITORS = 'visitors'
 
 /**
- * Checks it as if a peer had sent it.
- * @param input gives it to the node @param tell everybody
+ * Validates an encoded transaction as if a peer had gossiped it, and publishes it if the node
+ * accepts it.
+ * @param input passes a message to the node's core
+ * @param publish gossips a message to peers
  */
 export async function handIn(
   bytes: Uint8Array,

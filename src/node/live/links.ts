@@ -1,4 +1,4 @@
-/** Who is linked to a live node, as people see it. */
+/** Tracks the best link to each connected peer, for display to the user. */
 import type { PeerView } from '../../bridge/views'
 import type { PeerBook } from '../peers/peerBook'
 import type { LinkTransport, PeerId, PeerLink } from '../ports'
@@ -11,8 +11,9 @@ export class Links {
   cut: readonly PeerId[] = []
 
   /**
-   * @param links all that there are, in any order; a peer may have several
-   * @returns the peers, each once
+   * Replaces the known links.
+   * @param links all current links in any order, possibly several per peer
+   * @returns the distinct peers
    */
   take(links: readonly PeerLink[]): PeerId[] {
     const best = new Map<PeerId, PeerLink>()
@@ -32,7 +33,10 @@ export class Links {
     return this.#best.map(({ peerId, transport }) => ({ peerId, transport }))
   }
 
-  /** @param nameOf of a public key, hex; null: not registered, as far as is known */
+  /**
+   * @param nameOf returns the agent name for a public key (hex), or null if the key is not known to
+   *   be registered
+   */
   view(now: number, peers: PeerBook, nameOf: (publicKey: string) => string | null): PeerView[] {
     const notes = new Map(peers.all().map(note => [note.peer, note]))
     return this.#best.map(({ peerId, transport, since }) => {
@@ -42,7 +46,7 @@ export class Links {
         transport,
         publicKey,
         name: publicKey === null ? null : nameOf(publicKey),
-        // Whoever keeps no blocks has no height to tell.
+        // Light nodes store no blocks, so they have no final height to report.
         finalHeight: publicKey === null || light ? null : finalHeight,
         sinceS: Math.floor((now - since) / 1000),
         cut: this.cut.includes(peerId)

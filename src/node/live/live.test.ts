@@ -1,7 +1,4 @@
-/**
- * What every live node does, whatever its kind: each case runs for a full node and for a light one.
- * No time passes but that of the test's clock.
- */
+/** Tests the runtime behaviour that full nodes and light nodes share, on a virtual clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
@@ -26,7 +23,7 @@ const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { v
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const publicKeyAt = (index: number): Uint8Array => createSigner(secretOf(index), nodeFastSign).publicKey
 
-/** Real nodes on a network, disks and a clock in memory. */
+/** A room of real nodes with an in-memory network, stores and clock. */
 class LiveRoom {
   readonly clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)))
   readonly hub = new Hub(this.clock)
@@ -68,13 +65,16 @@ class LiveRoom {
 
 const FOUNDERS = 2
 const GUEST = FOUNDERS
-/** A transaction that no node has: every peer is asked for it. */
+/** The proof subject of a transaction that no node has, so proving it queries every peer. */
 const NOWHERE = `transaction/${'11'.repeat(32)}/0`
 const TRANSFER = { kind: 'transfer', to: toHex(publicKeyAt(0)), amount: '5' } as const
-/** Longer than any message is on its way, and shorter than any timer of a node. */
+/** Longer than the delivery time of any message, and shorter than any node timer. */
 const ON_ITS_WAY_MS = 50
 
-/** The guest's own end of the network, with what a test changes about it. */
+/**
+ * The guest's network adapter, with optional overrides. It exposes the handlers that the node
+ * registers.
+ */
 class GuestNetwork {
   readonly network: Network
   handlers: NetworkHandlers | null = null
@@ -100,7 +100,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
 
   const open = (changes: Partial<RuntimeOptions> = {}) => room[kind](GUEST, changes)
 
-  /** A guest that the room has taken in. */
+  /** Opens a guest node and runs the room until the guest is registered. */
   async function member(changes: Partial<RuntimeOptions> = {}) {
     const guest = await open(changes)
     await room.clock.runFor(16_000)
@@ -108,10 +108,10 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     return guest
   }
 
-  describe('at its end', () => {
+  describe('when stopped', () => {
     const stopped = { ok: false, code: 'stopped', message: expect.stringContaining('has ended') }
 
-    it('answers all that people wait for at once, and says why; and so it does from then on', async () => {
+    it('fails pending and later user calls immediately with the code "stopped"', async () => {
       const unanswered = vi.fn(() => new Promise<never>(() => undefined))
       let isSilent = false
       const { network } = new GuestNetwork(room, inner => ({ request: (...asked) => (isSilent ? unanswered() : inner.request(...asked)) }))
@@ -124,12 +124,12 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       expect(await guest.prove(NOWHERE)).toEqual(stopped)
       expect(await guest.checkBlock(3)).toEqual(stopped)
       expect(await guest.submit(TRANSFER)).toEqual(stopped)
-      // What it knew can still be looked at.
+      // The last known status is still readable.
       expect(guest.status().finalHeight).toBeGreaterThan(5)
       await guest.stop()
     })
 
-    it('refuses what peers ask', async () => {
+    it('rejects requests from peers', async () => {
       const link = new GuestNetwork(room)
       const guest = await open({ network: link.network })
       await guest.halt()
@@ -138,10 +138,10 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       await guest.stop()
     })
 
-    it('leaves no timer behind, and takes nothing in that comes late', async () => {
+    it('cancels all timers and ignores late messages', async () => {
       const store = new MemoryStore()
       const guest = await member({ store })
-      // A write that is to be tried again.
+      // Make a write fail, so that a retry timer is pending.
       const commit = vi.spyOn(store, 'commit').mockRejectedValue(new StoreError('unavailable', 'no.'))
       await room.clock.runFor(12_000)
       expect(commit).toHaveBeenCalled()
@@ -154,7 +154,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       expect(guest.status().finalHeight).toBe(finalHeight)
     })
 
-    it('closes its disk only when all is written, however often it is told to end', async () => {
+    it('closes the store only after pending writes finish, even if stop is called twice', async () => {
       const store = new MemoryStore()
       const guest = await member({ store })
       const steps: string[] = []
@@ -183,7 +183,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       expect(steps.lastIndexOf('written')).toBeLessThan(steps.indexOf('closed'))
     })
 
-    it('ends though its network does not, and says so', async () => {
+    it('logs a warning and still closes the store if the network fails to stop', async () => {
       const { network } = new GuestNetwork(room, () => ({ stop: () => Promise.reject(new Error('a socket hangs')) }))
       const store = new MemoryStore()
       const close = vi.spyOn(store, 'close')
@@ -194,7 +194,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     })
   })
 
-  it('leaves no timer behind where its network does not begin', async () => {
+  it('leaves no timers running if the network fails to start', async () => {
     const { network } = new GuestNetwork(room, () => ({
       start: async ({ onLinks }) => {
         onLinks([{ peerId: 'peer 0', transport: 'tab', since: 0 }])
@@ -215,7 +215,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
       }
     ],
     ['later', () => Promise.reject(new RangeError('too large for gossip'))]
-  ])('goes on when its network refuses a message %s, counts it and logs it', async (_when, publish) => {
+  ])('keeps running, and counts and logs the failure, when publishing fails %s', async (_when, publish) => {
     const { network } = new GuestNetwork(room, () => ({ publish }))
     const guest = await member({ network })
     const { status, info } = guest.slices()
@@ -226,7 +226,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     await guest.stop()
   })
 
-  it('shows each peer once, by its best link, whatever order they come in; and whom it is cut off from', async () => {
+  it('lists each peer once with its best link, and marks partitioned peers', async () => {
     const link = new GuestNetwork(room)
     const guest = await open({ network: link.network })
     const to = (peerId: string, transport: PeerLink['transport']): PeerLink => ({ peerId, transport, since: room.clock.now() })
@@ -241,13 +241,13 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     await guest.stop()
   })
 
-  it('counts what it refuses of peers, and the worst time that it was held up', async () => {
+  it('reports the number of rejected peer messages and the worst event loop delay', async () => {
     const link = new GuestNetwork(room)
     const guest = await open({ network: link.network })
     await expect(link.handlers!.onRequest('peer 0', Uint8Array.of(255, 1))).rejects.toBeInstanceOf(RequestError)
     expect(guest.slices().info.verdicts.reject).toBe(1)
     const { after } = room.clock
-    // Somebody else holds the thread for three seconds.
+    // Delay every timer by three seconds, as if other code were blocking the thread.
     room.clock.after = (ms, callback) => after.call(room.clock, ms + 3000, callback)
     await room.clock.runFor(8000)
     room.clock.after = after
@@ -255,7 +255,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     await guest.stop()
   })
 
-  it('follows the chain again when everybody was gone and came back', async () => {
+  it('catches up after all peers disconnect and reconnect', async () => {
     let isAway = false
     const link = new GuestNetwork(room, inner => ({
       request: (...asked) => (isAway ? Promise.reject(new RequestError('unreachable', 'nobody is linked')) : inner.request(...asked))
@@ -274,7 +274,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
 })
 
 describe('a full node', () => {
-  it('refuses a request that its disk cannot answer, and has room for the next ones: rubbish would cost it its place with the peer', async () => {
+  it('rejects requests while its store fails, instead of sending an invalid reply, and serves them again afterwards', async () => {
     const room = new LiveRoom(1)
     const store = new MemoryStore()
     const link = new GuestNetwork(room)
@@ -289,7 +289,7 @@ describe('a full node', () => {
     await node.stop()
   })
 
-  it('tells a person who leaves only when somebody has heard it', async () => {
+  it('confirms a leave to the user only after a peer has acknowledged it', async () => {
     const room = new LiveRoom(2)
     const founders = await room.open()
     const steps: string[] = []

@@ -1,8 +1,9 @@
 /**
- * The driver of every live node, in a tab and in a server alike: gives its core what happens,
- * performs what the core wants done on a real network, store and clock, and ends it. It holds no
- * rule of the protocol. What a full node and a light one do not share stands in runtime.ts and
- * light/lightRuntime.ts.
+ * The base driver for full and light nodes, in both tabs and servers.
+ *
+ * It feeds inputs to a core, performs the core's effects on a real network, store and clock, and
+ * handles shutdown. It contains no protocol rules. `NodeRuntime` and `LightRuntime` add what is
+ * specific to each kind of node.
  */
 import { toHex } from '../../core/bytes'
 import type { FastSign } from '../../core/crypto/ed25519'
@@ -32,38 +33,38 @@ import { Pulse } from './pulse'
 import { Requests } from './requests'
 import { Timers } from './timers'
 
-/** Answers to peers under way at once. */
+/** The maximum number of peer requests that the node answers concurrently. */
 const MAX_ANSWERS = 64
-/** What people and pages wait for at once; a server has many of them. */
+/** The maximum number of pending user calls. A server handles calls from many clients. */
 const MAX_WISHES = 256
 
 export interface LiveOptions {
   store: NodeStore
   network: Network
   identity: Identity
-  /** Encoded genesis; already in the store, or to be put there. */
+  /** The encoded genesis. It is written to the store if the store is empty. */
   genesis: Uint8Array
   clock: Clock
   verifier: AsyncVerifier
-  /** Where its verdicts have come from so far; left out: nobody counts. */
+  /** Reports how signatures have been verified so far. If omitted, the node reports zero counts. */
   signatures?: () => SignatureCountView
   fastSign?: FastSign
   version: string
-  /** What this origin or browser lacks, for the Node screen. */
+  /** Features that this origin or browser lacks, shown on the Node screen. */
   missing?: NodeInfoView['missing']
 }
 
 type SharedInput = Extract<Input, { type: 'tick' | 'request' | 'reply' | 'links' | 'submit' }>
 
-/** What one kind of node brings along. */
+/** The core and settings that a full or light node supplies to `LiveNode`. */
 export interface Kind<OwnInput, OwnEffect> {
   handle(input: SharedInput | OwnInput, now: number): (SharedEffect | OwnEffect)[]
   publicKey: Uint8Array
-  /** What its door has to know of it. */
+  /** The chain data that ingress needs to validate inbound messages. */
   context: IngressContext
   events: EventBook
   log: LogBook
-  /** An archive: its disk is pruned only when it is full. */
+  /** True for an archive, whose store is pruned only when it is full. */
   keepsAll: boolean
   pulseMs: number
 }
@@ -72,7 +73,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   readonly networkId: string
   readonly genesisBytes: Uint8Array
   readonly log: LogBook
-  /** Events since the start, by name in camelCase. */
+  /** Event counts since the node started, keyed by camelCase name. */
   readonly counters: Record<string, number> = {}
   protected readonly timers: Timers
   protected readonly door: Door
@@ -80,9 +81,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected readonly links = new Links()
   protected readonly keeper: StoreKeeper
   protected readonly publisher: Publisher<Update>
-  /** Of people. */
+  /** Pending calls from the user. */
   protected readonly wishes = new Calls(MAX_WISHES)
-  /** To peers. */
+  /** Requests from peers that this node has not answered yet. */
   protected readonly answers = new Calls(MAX_ANSWERS)
   readonly #deliveries = new Deliveries()
   readonly #pulse: Pulse
@@ -118,8 +119,8 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   }
 
   /**
-   * Rejects when the network does not begin; then nothing is left of this node but its store, which
-   * stays open.
+   * Starts the network and the ticker. If the network fails to start, halts the node and rejects,
+   * leaving the store open.
    */
   protected async begin(sentence: string): Promise<void> {
     try {
@@ -137,13 +138,13 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.input({ type: 'tick' })
   }
 
-  // --------------------------------------------------------------------------- what it is made of
+  // -------------------------------------------------------------------------------- subclass hooks
 
-  /** What only this kind of node wants done. */
+  /** Performs an effect that is specific to this kind of node. */
   protected abstract perform(effect: OwnEffect, now: number): void
   protected abstract onGossip(from: PeerId, topic: Topic, bytes: Uint8Array): Promise<Verdict>
   protected abstract parse(intent: TransactionIntent): Promise<ApiResult<Intent>>
-  /** A failure with a sentence for people. */
+  /** Converts a failure into one with a user-facing message. */
   protected abstract explain(failure: Failure): Promise<ApiFailure>
   abstract status(): Status
   abstract slices(): Partial<NodeSlices>
@@ -159,13 +160,16 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     return effects
   }
 
-  /** Whether nobody waits to see what came of an input: the beat takes it along. */
+  /**
+   * Whether an input is too minor to notify subscribers immediately. Its changes are published with
+   * the next beat.
+   */
   protected isRoutine(_input: SharedInput | OwnInput, _effects: readonly (SharedEffect | OwnEffect)[]): boolean {
     return false
   }
 
   #perform(effect: SharedEffect | OwnEffect, now: number): void {
-    // Every kind of node has these; `default` is all the others.
+    // Handle the shared effects here. The `default` case passes all others to the subclass.
     const shared = effect as SharedEffect
     switch (shared.type) {
       case 'publish':
@@ -186,7 +190,10 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** A network may refuse a message at once or later; it is lost, as any message may be. */
+  /**
+   * Gossips a message. If the network fails, synchronously or asynchronously, the error is logged
+   * and the message is treated as lost.
+   */
   protected publish(topic: Topic, bytes: Uint8Array): void {
     this.bump('published')
     const delivery = (async () => this.options.network.publish(topic, bytes))().catch((error: unknown) => {
@@ -225,9 +232,9 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.log.add(this.timers.now(), level, scope, text)
   }
 
-  // ----------------------------------------------------------------------------------- for people
+  // -------------------------------------------------------------------------------------- user API
 
-  /** Of the last beat, milliseconds since 1970. */
+  /** The time of the ticker's last beat, in milliseconds since the Unix epoch. */
   get lastTickAt(): number {
     return this.#pulse.lastBeatAt
   }
@@ -256,7 +263,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     }
   }
 
-  /** Work that a person waits for: until it is done, or the node ends. */
+  /** Runs work for the user. The call resolves when the work finishes or the node stops. */
   protected async wish<T>(work: () => Promise<ApiResult<T>>): Promise<ApiResult<T>> {
     const done = await this.wishes.during(work)
     return 'detail' in done ? this.explain(done) : done
@@ -294,14 +301,14 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.publisher.changed()
   }
 
-  // -------------------------------------------------------------------------------------- its end
+  // -------------------------------------------------------------------------------------- shutdown
 
-  /** What this kind of node does last. */
+  /** Releases the subclass's resources at the start of shutdown. */
   protected abstract farewell(): void
 
   /**
-   * Ends everything but the store: whoever waits is told, and what was handed to the disk is
-   * written.
+   * Stops everything except the store. Pending calls fail with `stopped`, and queued writes are
+   * flushed.
    */
   halt(): Promise<void> {
     return (this.#end ??= this.#halt())
@@ -317,7 +324,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     await written
   }
 
-  /** `halt`, and the store is closed, too. */
+  /** Halts the node and then closes the store. */
   async stop(): Promise<void> {
     await this.halt()
     await this.options.store.close()

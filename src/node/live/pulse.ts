@@ -1,28 +1,29 @@
 /**
- * The beat of a live node: it wakes the core when that has asked for it, and shows how long the
- * node was held up.
+ * Runs a node's periodic beat, wakes its core at the requested time and measures event loop delay.
  */
 import type { Clock } from '../clock'
 
-/** A beat that comes so late wakes the core, too: its timer may be as late. */
+/**
+ * A gap this long between beats also wakes the core, because its wake-up timer may be just as late.
+ */
 const LATE_MS = 2000
-/** Gaps are kept in buckets of ten seconds, for a minute. */
+/** Delays are recorded in ten-second buckets that cover the last minute. */
 const GAP_BUCKET_MS = 10_000
 const GAP_BUCKETS = 6
 
 export class Pulse {
-  /** Milliseconds since 1970. */
+  /** The time of the last beat, in milliseconds since the Unix epoch. */
   lastBeatAt: number
   #cancelWake: (() => void) | null = null
   #wakesAt = Infinity
-  /** When the timer rings, which may be earlier. */
+  /** When the current timer fires, which may be earlier than `#wakesAt`. */
   #ringsAt = Infinity
   #gaps: number[] = Array.from({ length: GAP_BUCKETS }, () => 0)
   #gapAt: number
 
   /**
-   * @param beat what there is to do now and then
-   * @param wake the core's turn
+   * @param beat runs the node's periodic work
+   * @param wake delivers a tick to the core
    */
   constructor(
     readonly clock: Clock,
@@ -33,7 +34,10 @@ export class Pulse {
     this.lastBeatAt = this.#gapAt = clock.now()
   }
 
-  /** To be called once; it goes on until the timers end. */
+  /**
+   * Runs a beat and schedules the next. Call it once; the beats continue until the clock's timers
+   * are cancelled.
+   */
   begin(): void {
     const now = this.clock.now()
     const gap = now - this.lastBeatAt
@@ -48,7 +52,11 @@ export class Pulse {
     this.beat()
   }
 
-  /** Replaces the time before it. Most messages of a peer put it off a little: the timer that is set then rings for nothing once, which costs less than another one each time. */
+  /**
+   * Sets the next wake-up time, replacing the previous one. Most peer messages postpone it
+   * slightly. In that case the existing timer fires early and is set again, which is cheaper than
+   * replacing it for every message.
+   */
   wakeAt(at: number): void {
     this.#wakesAt = at
     if (at >= this.#ringsAt) return
@@ -64,7 +72,7 @@ export class Pulse {
     else this.wakeAt(at)
   }
 
-  /** In the last minute. */
+  /** The longest delay of a beat in the last minute. */
   get worstGapMs(): number {
     return Math.max(...this.#gaps)
   }

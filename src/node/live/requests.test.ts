@@ -3,9 +3,9 @@ import { RequestError } from '../ports'
 import type { Door } from './door'
 import { Requests } from './requests'
 
-it('who gets no answer in time waits longer for the next one, and no longer than before once answers are quick again', async () => {
+it('doubles the timeout after a request times out, and resets it once replies are fast again', async () => {
   let now = 0
-  /** How long the network takes to answer, ms. */
+  /** How long the network takes to reply. */
   let takes = 10_000
   const waited: number[] = []
   const network = {

@@ -1,6 +1,6 @@
 /**
- * What a live node asks of its peers. Each question is answered: by the peer, or by why there is no
- * answer.
+ * Sends a node's requests to peers. Every request resolves, with either the verified reply or a
+ * failure.
  */
 import type { Input, RequestName } from '../messages'
 import type { PeerBook } from '../peers/peerBook'
@@ -9,13 +9,19 @@ import type { Network, PeerId } from '../ports'
 import { Calls } from './calls'
 import type { Door } from './door'
 
-/** How long a peer may take to answer: a 2 MiB range over a slow relayed link; then another peer is asked. On a slow device or network it is twice what the last answer took. */
+/**
+ * The initial and minimum request timeout, enough for a 2 MiB range over a slow relayed link. On a
+ * slow device or network, the timeout grows to twice the duration of the last request.
+ */
 const TIMEOUT_MS = 4000
-/** The most that a peer gets on a slow device or network: where no answer ever came in time, nothing would. The other end gives up after 20 s. */
+/**
+ * The maximum request timeout. Without a longer timeout, a slow device or network might never get a
+ * reply. The responding peer gives up after 20 s.
+ */
 const MAX_TIMEOUT_MS = 16_000
 /**
- * Questions under way at once: those of the core, which has a bound of its own, and those of
- * people, who ask one peer after another.
+ * The maximum number of pending requests. It covers the core, which also has its own limit, and
+ * user queries, which ask one peer at a time.
  */
 const MAX_OPEN = 512
 
@@ -24,7 +30,7 @@ type Answer = Extract<Input, { type: 'reply' }>['result']
 export class Requests {
   readonly #calls = new Calls(MAX_OPEN)
   #timeoutMs = TIMEOUT_MS
-  /** Since the start. */
+  /** The total size of the replies received since the node started. */
   bytesRead = 0
 
   constructor(
@@ -32,7 +38,11 @@ export class Requests {
     readonly door: Door
   ) {}
 
-  /** @param bytes the request, encoded @returns the answer, through the door */
+  /**
+   * Sends a request to one peer.
+   * @param bytes the encoded request
+   * @returns the decoded and verified reply, or a failure
+   */
   ask(to: PeerId, name: RequestName, bytes: Uint8Array): Promise<Answer> {
     return this.#calls.during(async () => {
       const asked = this.door.clock.now()
@@ -46,7 +56,10 @@ export class Requests {
     })
   }
 
-  /** One peer after the other. @returns the first answer that is of use; null: there was none */
+  /**
+   * Asks peers one at a time.
+   * @returns the first useful answer, or null if no peer gives one
+   */
   async askAround<T>(peers: PeerBook, question: Question<T> | null): Promise<T | null> {
     if (question === null) return null
     for (const { peer } of peers.all().filter(note => peers.maySend(note.peer))) {

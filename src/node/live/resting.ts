@@ -1,4 +1,7 @@
-/** A node that a class lets stand still: it hears nobody, is not heard, and none of its timers goes off. */
+/**
+ * Suspends a node for a classroom experiment. A suspended node sends and receives nothing, and its
+ * timers do not fire.
+ */
 import type { PeerView } from '../../bridge/views'
 import type { Clock } from '../clock'
 import type { Network, PeerId } from '../ports'
@@ -9,10 +12,16 @@ interface Resting {
   runtime: { slices(): { peers: readonly Pick<PeerView, 'cut' | 'peerId'>[] } }
 }
 
-/** Whom the owner of a node has cut off: they stay so, whatever a class does. */
+/**
+ * Returns the peers that the node's owner has blocked. They stay blocked after a classroom
+ * experiment ends.
+ */
 export const ownerCuts = ({ runtime }: Pick<Resting, 'runtime'>): PeerId[] => runtime.slices().peers.flatMap(({ cut, peerId }) => (cut ? [peerId] : []))
 
-/** @returns lets it rest, or go on */
+/**
+ * Returns a function that suspends the node when called with true and resumes it when called with
+ * false.
+ */
 export function resting(node: Resting, clock: Clock): (on: boolean) => void {
   let goOn: (() => void) | null = null
   let kept: PeerId[] = []

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { standStill } from './standStill'
 
-it('no timer goes off while the node stands still; then those that are due do, once', () => {
+it('fires no timers while suspended, and fires each overdue timer once on resume', () => {
   vi.useFakeTimers()
   const clock = {
     now: () => Date.now(),

@@ -1,7 +1,10 @@
-/** A node that stands still for a while, as on a laptop whose lid is closed: none of its timers goes off until it may go on, and then all that are due. */
+/** Suspends a node's timers, like a laptop with its lid closed. */
 import type { Clock } from '../clock'
 
-/** @param clock by which the node runs @returns lets it go on */
+/**
+ * Holds back the timers that are set on `clock` from now on.
+ * @returns a function that resumes the clock and fires all overdue timers
+ */
 export function standStill(clock: Clock): () => void {
   const usual = { ...clock }
   let waiting: (() => void)[] | null = []

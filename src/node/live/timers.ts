@@ -1,4 +1,4 @@
-/** The timers of one node: none of them outlives it. */
+/** A clock that tracks a node's timers so that they can all be cancelled when the node stops. */
 import type { Clock } from '../clock'
 
 export class Timers implements Clock {
@@ -25,7 +25,7 @@ export class Timers implements Clock {
     return cancel
   }
 
-  /** Nobody is called any more. */
+  /** Cancels all timers and ignores any that are set later. */
   end(): void {
     this.#ended = true
     for (const cancel of this.#cancels) cancel()

@@ -1,8 +1,10 @@
 /**
- * A certified snapshot may belong to a history that conflicts with this node's. So a peer that is
- * asked for a snapshot is also asked for the blocks that follow this node's final block and, since
- * it may have pruned those, for its last state header up to that block. Peers keep a state header
- * of every forced restart.
+ * Checks that a peer's snapshot descends from this node's final block, because a certified snapshot
+ * can still belong to a conflicting history.
+ *
+ * A peer that is asked for a snapshot is also asked for the blocks after this node's final block.
+ * It may have pruned those, so it is asked for its last state header up to that block as well.
+ * Peers retain a state header for every forced restart.
  */
 import { toHex } from '../../core/bytes'
 import type { StateHeader } from '../../core/light/schema'
@@ -11,9 +13,9 @@ import { blockHash } from '../../core/signing'
 import type { Desk } from '../desk'
 import type { PeerId } from '../ports'
 
-/** Marks a range request as a probe: no other request begins at height 0. */
+/** Identifies a range request as a probe. No other request starts at height 0. */
 export const PROBE = 0
-/** After this many failed requests, the peer's snapshot is judged without the probe. */
+/** After this many failed requests, the peer's snapshot is evaluated without the probe. */
 const MAX_ATTEMPTS = 3
 
 interface Probe {
@@ -48,12 +50,18 @@ export class AncestryProbes {
     }
   }
 
-  /** `CatchUp` compares the blocks, as it does those of any range. */
+  /**
+   * Closes the peer's range probe. `CatchUp` checks the blocks for conflicts, as it does for any
+   * range.
+   */
   takeRange(peer: PeerId): void {
     this.#open = this.#open.filter(probe => probe.peer !== peer || probe.kind !== 'range')
   }
 
-  /** @returns whether this was the answer to a probe */
+  /**
+   * Records a conflict if the header differs from this node's final block at that height.
+   * @returns whether the reply belonged to a probe
+   */
   takeHeader(id: number, header: StateHeader | undefined): boolean {
     const probe = this.#open.find(open => open.id === id)
     if (probe === undefined) return false

@@ -8,10 +8,10 @@ import { addBlock, createNetwork, makeBlock, signerAt, TEST_TIME, voteFor } from
 import { unfinalised } from './answers'
 
 const VALIDATORS = 30
-/** One too few to make anything final. */
+/** One vote short of a quorum. */
 const TOO_FEW = 20
 
-describe('R7: what is known above the final block', () => {
+describe('R7: the reply about unfinalised rounds', () => {
   const network = createNetwork(VALIDATORS, { minCommittee: 1, heartbeatTtl: 100_000 })
   const { signers, tree } = network
   const rounds = new RankedRounds(tree, { self: signerAt(99).publicKey }, TEST_TIME)
@@ -29,10 +29,10 @@ describe('R7: what is known above the final block', () => {
     for (const signer of isLast ? [] : signers.slice(0, TOO_FEW)) rounds.addVote(voteFor(network, signer, block, VOTE_FINALISE))
     settle(block.header.timestamp)
   }
-  // A liar votes for what nobody else knows.
+  // A Byzantine validator votes for hashes that no other node knows.
   for (let i = 0; i < 16; i++) rounds.addVote(voteFor(network, signers[29]!, { height: 12, hashBytes: new Uint8Array(32).fill(i + 1) }))
 
-  it('holds the round that is being decided, however many votes lie below it', () => {
+  it('includes the votes of the current round, however many votes the earlier rounds have', () => {
     expect([tree.final.height, rounds.round]).toEqual([0, 12])
     const { votes, certificates, announces } = unfinalised(tree, rounds, 0, 13)
     expect(votes).toHaveLength(MAX_ROUND_VOTES)
@@ -41,7 +41,7 @@ describe('R7: what is known above the final block', () => {
     expect(announces.map(({ header }) => header.height)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])
   })
 
-  it('holds the proposals of that round, however many lie below it', () => {
+  it('includes the proposals of the current round, however many proposals the earlier rounds have', () => {
     const all = unfinalised(tree, rounds, 0, 13).announces
     const at = tree.at.bind(tree)
     const crowd = vi.spyOn(tree, 'at').mockImplementation(height => (height < 12 ? Array.from({ length: 30 }, () => at(height)[0]!) : at(height)))
@@ -55,7 +55,7 @@ describe('R7: what is known above the final block', () => {
     ).toHaveLength(30)
   })
 
-  it('a flood of headers that claim the first rank leaves room for what can be voted for, and for what that rests on', () => {
+  it('includes the executed proposal and its ancestors despite a flood of headers that claim the first rank', () => {
     const at = tree.at.bind(tree)
     const real = at(12)[0]!
     const flood = Array.from({ length: 100 }, (_, i) => ({ ...real, hash: `${i}`, state: null, header: { ...real.header, rank: 0 } }))
@@ -67,7 +67,7 @@ describe('R7: what is known above the final block', () => {
     expect(announces.filter(({ header }) => header.height < 12)).toHaveLength(11)
   })
 
-  it('comes from the lowest height up, so that each block finds its parent', () => {
+  it('is ordered by ascending height, so that parents precede their children', () => {
     const heights = unfinalised(tree, rounds, 8, 13).votes.map(({ height }) => height)
     expect(heights).toEqual([...heights].sort((a, b) => a - b))
   })

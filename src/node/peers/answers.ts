@@ -1,4 +1,7 @@
-/** What a node tells others of its blocks and rounds. Pure functions of tree and round records. */
+/**
+ * Builds the replies and announcements that a node sends about its blocks and rounds. These are
+ * pure functions of the block tree and the round records.
+ */
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
 import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
@@ -11,17 +14,24 @@ import type { Announce, Certificate, Header, RoundsReply, Vote } from '../../cor
 import type { StoredBlock } from '../ports'
 import { subjectsOf } from '../disk/subjects'
 
-/** Parts of a state in one reply, bytes: a slow link carries them before its time is up. */
+/**
+ * The size at which a reply stops taking more state chunks. A slow link can deliver this much
+ * before the request times out.
+ */
 const CHUNKS_REPLY_BYTES = 768 * 1024
 const NOTHING = new Uint8Array(0)
 
 /**
- * What this node knows above `from` and is not final here: proposals with their parents' certificates, votes, certificates (R7). Where not everything fits, the round that is being decided comes first:
- * whoever asks again gets the same answer, and could never go on without it. Then votes and certificates from the newest down, for each settles what is below it, and proposals from the lowest up, for each
- * needs its parent.
+ * Collects the proposals (with their parents' certificates), votes and certificates that this node
+ * has above height `from` (R7).
+ *
+ * If they do not all fit, the current round has priority, because a repeated request gets the same
+ * reply and the peer cannot make progress without that round. Votes and certificates follow from
+ * the newest down, since each one settles the heights below it. Proposals follow from the lowest
+ * up, since each one needs its parent.
  */
 export function unfinalised(tree: BlockTree, rounds: RankedRounds, from: number, top: number): RoundsReply {
-  // Nothing is in memory below that, whatever a peer asks for.
+  // Nothing below this height is in memory, even if the peer asks for it.
   const lowest = Math.max(from, tree.final.height - KEPT_FINAL_BLOCKS - 1, 0) + 1
   const heights = Array.from({ length: Math.max(0, top + 1 - lowest) }, (_, i) => lowest + i)
   const decided = heights.filter(height => height < rounds.round)
@@ -42,7 +52,8 @@ export function unfinalised(tree: BlockTree, rounds: RankedRounds, from: number,
   }
   const announces = new Map<number, Announce[]>()
   const room = { bytes: 6 * MAX_BLOCK_BYTES, count: MAX_ROUND_ANNOUNCES }
-  // Half of the room at most, or a flood of headers would leave none for what they rest on.
+  // The current round may use at most half of the announcements, so that a flood of headers cannot
+  // crowd out their ancestors.
   for (const height of present) announces.set(height, announcesAt(tree, rounds, height, room, MAX_ROUND_ANNOUNCES / 2))
   for (const height of heights) if (height !== rounds.round) announces.set(height, announcesAt(tree, rounds, height, room, room.count))
   const ascending = <T>(parts: ReadonlyMap<number, T[]>): T[] => heights.flatMap(height => parts.get(height) ?? [])
@@ -50,8 +61,10 @@ export function unfinalised(tree: BlockTree, rounds: RankedRounds, from: number,
 }
 
 /**
- * The best ranks first; where there are more than fit, those that this node has executed, and then those with the most votes: anybody can claim a rank.
- * @param room what is left of it, and taken from it
+ * Returns the announcements for one height, best rank first. If there are too many, it prefers
+ * blocks that this node has executed and then blocks with more votes, because any node can claim a
+ * rank.
+ * @param budget the space left in the reply, which this function reduces
  */
 function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, room: { bytes: number; count: number }, most: number): Announce[] {
   const entries = tree.at(height).filter(entry => entry.invalid === null)
@@ -74,7 +87,10 @@ function announcesAt(tree: BlockTree, rounds: RankedRounds, height: number, room
   return announces
 }
 
-/** Votes by hash in their order; where there are too many, those for the hashes with the most: a liar votes for many that nobody else does. */
+/**
+ * Returns votes grouped by block hash. If there are too many, it prefers the hashes with the most
+ * votes, because a Byzantine node can vote for many hashes that no other node supports.
+ */
 function mostAgreed(byHash: readonly Ballot[], room: number): Vote[] {
   const all = byHash.reduce((sum, { size }) => sum + size, 0)
   const chosen = all <= room ? byHash : [...byHash].sort((a, b) => b.size - a.size)
@@ -82,20 +98,23 @@ function mostAgreed(byHash: readonly Ballot[], room: number): Vote[] {
 }
 
 /**
- * R2, R7: a proposal always travels with its parent's certificate, where there is one.
- * @param asked false: it is told to everybody at once, so where all speak together only the first in line adds its body
+ * Builds the announcement of a block. It includes the parent's certificate whenever there is one
+ * (R2, R7).
+ * @param isRequested false for a broadcast; in families where all proposers announce together, only
+ *   the first-ranked one then includes its body
  */
 export function announceOf(tree: BlockTree, rounds: RankedRounds, entry: BlockEntry, asked = true): Announce {
   const parent = tree.get(entry.parent)
   const proof = parent === undefined ? null : rounds.parentProof(parent)
   const body = entry.transactions
-  // A tentative block is all that those have who are cut off with its maker.
+  // A tentative block keeps its body, because nodes partitioned together with its proposer have no
+  // other block.
   const compact = !asked && entry.height <= rounds.round && entry.header.rank > 0 && parent?.state != null && tree.rules.familyOf(parent.state).compact
   const inline = body !== null && !compact && TransactionList.value_serializedSize(body) <= INLINE_BODY_BYTES
   return { header: entry.header, signature: entry.signature, parentCertificate: proof === null ? [] : [proof], body: inline ? [body] : [] }
 }
 
-/** Whole blocks as far as they fit into one reply. */
+/** Returns as many complete blocks as fit into one reply. */
 export function bodies(entries: readonly (BlockEntry | undefined)[]): Block[] {
   let room = 4 * MAX_BLOCK_BYTES - 4096
   return entries
@@ -109,7 +128,10 @@ export function wholeBlock(entry: BlockEntry): Block {
   return { header: entry.header, signature: entry.signature, transactions: entry.transactions }
 }
 
-/** Parts of a state as far as they fit into one reply; empty where there is none, or no room. */
+/**
+ * Returns as many state chunks as fit into one reply. A chunk that is unknown or does not fit is
+ * returned as empty bytes.
+ */
 export function chunks(roots: readonly Uint8Array[], chunkOf: (root: string) => Uint8Array | null): Uint8Array[] {
   let room = CHUNKS_REPLY_BYTES
   return roots.map(root => {
@@ -119,7 +141,10 @@ export function chunks(roots: readonly Uint8Array[], chunkOf: (root: string) => 
   })
 }
 
-/** By header, which names its body: nodes of one process that hold the very same block share its row. */
+/**
+ * Caches stored rows by header object, so that nodes in one process share the row of the same
+ * block. The header commits to the body, so it is a sufficient key.
+ */
 const rows = new WeakMap<Header, { signature: Uint8Array; row: StoredBlock }>()
 
 export function storedBlock(entry: BlockEntry): StoredBlock {

@@ -1,4 +1,8 @@
-/** Fetching what this node lacks: bodies by hash, and while a credible peer has more final blocks those, range by range, each under its finalisation certificate. */
+/**
+ * Fetches the blocks that this node lacks. It requests missing bodies by hash. While a credible
+ * peer is ahead, it also requests final blocks in ranges, each proved by a finalisation
+ * certificate.
+ */
 import { equalBytes, toHex } from '../../core/bytes'
 import { alwaysWanted, hashBytesOf } from '../../core/chain/blockTree'
 import { epochOf } from '../../core/consensus/validatorSet'
@@ -16,10 +20,16 @@ import type { Desk } from '../desk'
 import type { PeerId } from '../ports'
 import type { StateSync } from './stateSync'
 
-/** Blocks in one answer: up to the next certificate, which over a leak (R12) may be as far away as a tentative chain is long there. */
+/**
+ * The maximum number of blocks in a range reply. A range must reach the next certificate, which
+ * after an inactivity leak (R12) can be a whole tentative chain away.
+ */
 export const longestRange = ({ leakAfter }: Pick<Genesis, 'leakAfter'>): number => (leakAfter > 0 ? HEIGHT_WINDOW : MAX_RANGE_BLOCKS)
 
-/** Ranges that are asked for at once, one behind the other: where epochs are short each holds a few blocks, and a room that makes them faster than answers come would never be caught up with. */
+/**
+ * The number of consecutive ranges requested in parallel. With short epochs each range holds only a
+ * few blocks, so sequential requests could be slower than the chain and never catch up.
+ */
 const RANGES_AT_ONCE = 4
 
 interface Early {
@@ -28,13 +38,18 @@ interface Early {
 }
 
 export class CatchUp {
-  /** The final height that this node is fetching; 0: it is not behind. */
+  /** The final height that this node is catching up to, or 0 if it is not behind. */
   #target = 0
-  /** Ranges that came before the one below them, by the height that was asked for. */
+  /** Ranges that arrived before the preceding range, keyed by the requested start height. */
   readonly #early = new Map<number, Early>()
-  /** Above this final block the last range held no certificate within the sets that are known here. */
+  /**
+   * The final height above which the last range had no certificate within the known validator sets.
+   * The next request from that height asks for a longer range.
+   */
   #asksFarAbove: number | null = null
-  /** Bodies that are wanted: how often they were asked for, and when last. */
+  /**
+   * For each missing body, how many times it has been requested and when the last request was sent.
+   */
   readonly #sought = new Map<string, { times: number; at: number }>()
 
   constructor(
@@ -60,7 +75,8 @@ export class CatchUp {
     const again = now - ASK_EVERY_SLOTS * desk.tree.final.state!.config.slotMs
     const peers = desk.peers.size
     const due: string[] = []
-    // A liar's blocks may have hundreds of parents that never were: this is asked after every message.
+    // This runs after every message, and Byzantine blocks can name hundreds of nonexistent parents,
+    // so the loop stops once a request is full.
     for (const hash of wanted) {
       if (due.length === MAX_BODY_REQUEST) break
       if (!asked.has(hash) && this.#maySeek(hash, peers, again)) due.push(hash)
@@ -71,7 +87,10 @@ export class CatchUp {
     }
   }
 
-  /** First the one who announced it: of many peers nobody else has a new body yet. Then one after the other. */
+  /**
+   * Chooses a peer for each body. The first request goes to the announcer, because other peers may
+   * not have a new body yet. Later requests go to the peers in turn.
+   */
   #whomToAsk(due: readonly string[]): Map<PeerId, string[]> {
     const { peers } = this.desk
     const asked = new Map<PeerId, string[]>()
@@ -84,13 +103,16 @@ export class CatchUp {
     return asked
   }
 
-  /** Every peer is asked once without delay; what nobody has may not exist, and is asked for again only with the rounds. */
+  /**
+   * Allows each peer to be asked once without delay. A body that no peer has may not exist, so the
+   * next pass waits for the round polling interval.
+   */
   #maySeek(hash: string, peers: number, again: number): boolean {
     const sought = this.#sought.get(hash)
     return sought === undefined || sought.times % peers !== 0 || sought.at <= again
   }
 
-  /** Takes the range that is next, if it has come already. */
+  /** Processes the next range if it has already arrived. */
   takeEarly(now: number): void {
     if (this.#early.size === 0) return
     const next = this.desk.tree.final.height + 1
@@ -99,7 +121,10 @@ export class CatchUp {
     if (early !== undefined) this.takeRange(early.reply, next, early.from, now)
   }
 
-  /** Fetches final blocks while a credible peer has more of them. @returns whether the next range is here */
+  /**
+   * Requests final blocks while a credible peer is ahead.
+   * @returns whether the next range is already buffered
+   */
   synchronise(): boolean {
     const { desk } = this
     const { final } = desk.tree
@@ -118,12 +143,13 @@ export class CatchUp {
     this.#target = best.finalHeight
     const { epochLength, lookahead } = desk.genesis
     const asked = new Set([...desk.underWay()].flatMap(({ name, from }) => (name === 'rangeRequest' ? [from] : [])))
-    // Those that begin elsewhere are left over from an answer that was shorter than asked for.
+    // Buffered ranges that do not start at an expected height are left over from a short reply, and
+    // are dropped.
     const early = new Map(this.#early)
     this.#early.clear()
     let from = final.height + 1
     for (let ahead = 0; ahead < RANGES_AT_ONCE; ahead++) {
-      // Only so far as the validator sets are known from what is final below.
+      // A range extends only as far as the preceding final blocks determine the validator sets.
       const lastKnown = (epochOf(from, epochLength) + lookahead + 1) * epochLength
       const isFar = this.#asksFarAbove === final.height
       const count = isFar ? longestRange(desk.genesis) : Math.min(lastKnown - from + 1, MAX_RANGE_BLOCKS)
@@ -137,7 +163,7 @@ export class CatchUp {
     return this.#early.has(final.height + 1)
   }
 
-  /** Whether a block of this range has another parent than the block that is final here. */
+  /** Returns whether the range builds on a block that conflicts with this node's final chain. */
   #conflicts({ blocks }: RangeReply): boolean {
     const { desk } = this
     if (!historiesCanConflict(desk.genesis)) return false
@@ -146,7 +172,11 @@ export class CatchUp {
     return own !== null && own !== toHex(header!.parent)
   }
 
-  /** Final blocks of a peer: the certificate is checked under the set that this node knows, then the links back to our own final block, then all is executed. */
+  /**
+   * Processes a range of final blocks from a peer. It checks the parent links, checks the
+   * certificate against the validator set known to this node, and then imports and executes the
+   * blocks.
+   */
   takeRange(reply: RangeReply, asked: number, from: PeerId, now: number): void {
     const { desk } = this
     const conflicts = this.#conflicts(reply)
@@ -164,9 +194,10 @@ export class CatchUp {
     const certificate = reply.certificate[0]
     const last = reply.blocks.at(-1)
     if (certificate === undefined || last === undefined) {
-      // Where a tentative stretch was anchored there is no certificate for a while: the next question reaches further.
+      // Tentative blocks that a recovery checkpoint finalised have no certificates, so the next
+      // request asks for a longer range.
       this.#asksFarAbove = this.#asksFarAbove === desk.tree.final.height ? null : desk.tree.final.height
-      // Or the blocks are pruned there: then only a state can be had.
+      // The peer may also have pruned the blocks, in which case only state sync can help.
       this.stateSync.noteBlocksGone(from)
       return desk.peers.noteClaim(from, false)
     }
@@ -176,16 +207,20 @@ export class CatchUp {
     const hashes = reply.blocks.map(block => blockHash(desk.networkId, block.header))
     if (certificate.kind !== VOTE_FINALISE || !equalBytes(certificate.hash, hashes.at(-1)!)) return refuse('range without its certificate')
     for (let i = 1; i < reply.blocks.length; i++) if (!equalBytes(reply.blocks[i]!.header.parent, hashes[i - 1]!)) return refuse('range is not a chain')
-    // What had been final here before it was asked for is no answer; what has become so meanwhile is.
+    // A range that ends below the requested height does not support the peer's claim. A range that
+    // this node finalised while waiting is not the peer's fault.
     if (certificate.height < asked) return desk.peers.noteClaim(from, false)
     if (certificate.height <= desk.tree.final.height) return
-    // An anchor on the way changes the set that the certificate is judged by; behind a leak the set is that of the blocks themselves.
+    // A recovery checkpoint in the range changes the validator set for the certificate, and after a
+    // leak the set depends on the blocks themselves. In both cases the blocks must be imported
+    // first.
     const leaks = desk.genesis.leakAfter > 0 && desk.rounds.setAt(certificate.height) === null
     if (leaks || reply.blocks.some(block => this.anchors.isIn(block))) this.intake.takeBlocks(reply.blocks, from, now)
     const failure = desk.rounds.addCertificate(certificate)
-    // An anchor has made blocks final since, and names the set of so many heights only: the next question begins above it.
+    // A recovery checkpoint has just finalised more blocks, but it determines the set for only a
+    // limited number of heights. The next request starts above it.
     if (failure?.code === 'unknown-set' && desk.tree.final.height >= asked) return desk.peers.noteClaim(from, true)
-    // Who was asked for more than can be judged here has done nothing wrong.
+    // This node asked for more than it can verify, so the peer is not at fault.
     if (failure?.code === 'unknown-set' && far) return
     if (failure !== null && failure.code !== 'duplicate' && failure.code !== 'below-final') {
       // A peer that has missed a forced restart still has certificates of the replaced set.

@@ -1,4 +1,7 @@
-/** Keeping in touch: saying hello and "I am here", and asking peers what they know while a round does not end (R7: what is missing is pulled). */
+/**
+ * Keeps a full node in contact with its peers. It sends hello and presence messages, and polls
+ * peers for missing data while a round is overdue (R7).
+ */
 import { equalBytes, toHex } from '../../core/bytes'
 import { ROLE_FULL } from '../../core/schema'
 import type { Hello } from '../../core/schema'
@@ -8,32 +11,50 @@ import { PROTOCOL_MAJOR } from '../../core/wire'
 import type { Desk } from '../desk'
 import type { PeerId } from '../ports'
 
-/** Slots between two questions "what do you know above my final block?" while the round does not end. */
+/** The interval at which peers are polled for unfinalised data while a round is overdue. */
 export const ASK_EVERY_SLOTS = 2
-/** A node that is among others again, or has caught up with what it had heard of, asks sooner: after this part of that time, then after twice as much each time. */
+/**
+ * After reconnecting or catching up, a node first waits only this fraction of the polling interval,
+ * and doubles the wait after each poll.
+ */
 const FIRST_WAIT = 1 / 16
-/** Peers asked at once. Two, so that one liar cannot keep a node in the dark. */
+/**
+ * The number of peers asked in each poll. With two, a single Byzantine peer cannot withhold data
+ * from the node.
+ */
 const ASK_PEERS = 2
-/** Slots between two presence messages. */
+/** The interval between presence messages. */
 const PRESENCE_SLOTS = 2
-/** Who is among others again after none hears from all of them before it speaks, for so many slots at most … */
+/** After reconnecting, a node waits at most this long for every peer's hello before it votes. */
 const GREETING_SLOTS = 1
-/** … and for so many while it catches up: by promises that it gives too early, those who return together could make another chain final than those who stayed. */
+/**
+ * After reconnecting, a node that is behind waits at most this long to catch up before it votes.
+ * Otherwise, nodes that return together could finalise a different chain from the nodes that
+ * stayed.
+ */
 const LISTENING_SLOTS = 12
-/** Whose vote alone makes blocks final looks for the others first, for so many slots: they may have gone on without it. */
+/**
+ * A node whose vote alone is a quorum waits this long for peers at start-up, because they may have
+ * continued without it.
+ */
 const SEEKING_SLOTS = 3
 
 export class Contact {
   #askAt = 0
-  /** From the last question to the next, ms. */
+  /** The delay between the last poll and the next. */
   #askWait = 0
   #presenceAt = 0
   #greetAt = 0
-  /** From the last greeting of strangers to the next, ms. */
+  /** The delay before hello is sent again to peers that have not answered. */
   #greetWait = 0
-  /** When it last came among others; null: it has heard them. */
+  /**
+   * When this node gained peers after having none, or null once it has finished waiting for them.
+   */
   #cameAt: number | null = null
-  /** When it opened alone, with such a vote; null: it has heard somebody, or waited long enough. */
+  /**
+   * When this node started with a quorum of its own, or null once a full peer has answered or the
+   * wait has expired.
+   */
   #seekingSince: number | null
 
   constructor(
@@ -43,7 +64,7 @@ export class Contact {
     this.#seekingSince = this.#decidesAlone() ? now : null
   }
 
-  /** Is this node's vote a quorum, in a room that has others? */
+  /** Returns whether this node's vote alone is a quorum in a room that has other active agents. */
   #decidesAlone(): boolean {
     const { rounds, publicKey, tree, genesis } = this.desk
     const { height, state } = tree.final
@@ -52,7 +73,10 @@ export class Contact {
     return state.agents().some(agent => !equalBytes(agent.publicKey, publicKey) && isAlive(agent, height, genesis.heartbeatTtl))
   }
 
-  /** Registered weight of the round's set, and how much of it was heard from lately (this node included). */
+  /**
+   * Returns the total weight and size of the current round's validator set, and the weight that was
+   * seen recently, including this node.
+   */
   present(now: number): { weight: number; present: number; validators: number } {
     const { desk } = this
     const set = desk.rounds.setAt(desk.rounds.round)
@@ -74,7 +98,7 @@ export class Contact {
     this.#cameAt = now
   }
 
-  /** Lets the rounds begin once this node knows where the others are. */
+  /** Delays voting until this node knows how far its peers have progressed. */
   hearFirst(now: number): void {
     if (this.#seekingSince !== null || this.#cameAt !== null) this.#listen(now)
   }
@@ -84,7 +108,7 @@ export class Contact {
     const { slotMs } = tree.final.state!.config
     if (this.#seekingSince !== null) {
       const until = this.#seekingSince + SEEKING_SLOTS * slotMs
-      // A light node knows nothing of what was decided.
+      // Light nodes do not count, because they do not know what has been decided.
       if (now < until && peers.all().every(({ publicKey, light }) => publicKey === null || light)) return rounds.listenUntil(until)
       this.#seekingSince = null
     }
@@ -96,8 +120,9 @@ export class Contact {
   }
 
   /**
-   * Begins a row of questions that come one soon after the other. What a node has heard of the others' heights is old when it has caught up with it, and whoever told it may have
-   * been behind: the next presence would be seconds away.
+   * Restarts polling at the shortest interval. By the time a node has caught up, its information
+   * about peers' heights is stale, and its source may itself have been behind. The next presence
+   * message could be seconds away.
    */
   askAgain(): void {
     this.#askAt = 0
@@ -111,26 +136,33 @@ export class Contact {
   }
 
   /**
-   * Says hello again to those who have not answered: a tab that opens is linked before it listens. Questions about a late round would not come to them as long as this node reads one round after
-   * the other. @returns when to call again, this node's clock
+   * Sends hello again to peers that have not answered, because a new tab is connected before it
+   * handles requests. Round polling also sends hello, but it does not run while this node's rounds
+   * keep advancing.
+   * @returns the local time at which to call again
    */
   greetStrangers(now: number): number {
     if (!this.desk.peers.hasStrangers) return Infinity
     if (this.#greetAt > now) return this.#greetAt
     const longest = ASK_EVERY_SLOTS * this.desk.tree.final.state!.config.slotMs
-    // The first hello has just gone out.
+    // On the first call, `takeLinks` has only just sent a hello.
     if (this.#greetWait > 0) for (const peer of this.desk.peers.strangers().slice(0, ASK_PEERS)) this.desk.ask(peer, 'helloRequest', this.hello())
     this.#greetWait = Math.min(longest, Math.max(2 * this.#greetWait, Math.ceil(longest * FIRST_WAIT)))
     return (this.#greetAt = now + this.#greetWait)
   }
 
-  /** @returns when to call again, this node's clock */
+  /**
+   * Polls peers for missing data if the current round is overdue.
+   * @returns the local time at which to call again
+   */
   askAbout(now: number): number {
     const { peers, rounds, tree } = this.desk
     const { slotMs } = tree.final.state!.config
     const longest = ASK_EVERY_SLOTS * slotMs
-    // A round is late one slot after its best rank should have been notarised, or when finality lags behind the rounds. Who has just come or caught up has entered its round
-    // by reading, which says nothing of the others: it goes by the time of its final block alone.
+    // A round is overdue one slot after its best-ranked block should have been notarised, or when
+    // finality lags behind the rounds. A node that has just joined or caught up entered its round
+    // by importing blocks, so its entry time is meaningless and only the final block's timestamp is
+    // used.
     const entered = this.#askWait < longest ? 0 : (rounds.record(rounds.round).enteredAt ?? now)
     const late = Math.max(entered, tree.final.header.timestamp) + rounds.intervalMs + 2 * slotMs
     const due = Math.max(late, this.#askAt)
@@ -141,13 +173,17 @@ export class Contact {
       const peer = peers.next()
       if (peer === null) break
       this.desk.ask(peer, 'roundsRequest', { from: tree.final.height })
-      // How high it is now: what it has not made final says nothing of how much is final there.
+      // Also ask for the peer's height, because a rounds reply does not show how many blocks it has
+      // finalised.
       this.desk.ask(peer, 'helloRequest', this.hello())
     }
     return this.#askAt
   }
 
-  /** @returns when to call again, this node's clock */
+  /**
+   * Publishes a presence message if one is due.
+   * @returns the local time at which to call again
+   */
   tellPresence(now: number): number {
     const { desk } = this
     if (this.#presenceAt > now) return this.#presenceAt

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { Deliveries } from './deliveries'
 
-describe('Deliveries', () => {
-  it('V054: counts successes and failures by topic, and what nobody got', async () => {
+describe('DeliveryCounter', () => {
+  it('counts successful sends, failed sends and undelivered messages per topic', async () => {
     const deliveries = new Deliveries()
     deliveries.note('announce', Promise.resolve({ sent: ['a', 'b'], failed: ['c'] }))
     deliveries.note('announce', Promise.resolve({ sent: [], failed: ['a', 'b', 'c'] }))
@@ -14,7 +14,7 @@ describe('Deliveries', () => {
     expect(tx.messages).toBe(0)
   })
 
-  it('V054, V055: a network that never answers holds nobody up', () => {
+  it('does not wait for a network that never reports a result', () => {
     const deliveries = new Deliveries()
     deliveries.note('announce', new Promise(() => undefined))
     expect(deliveries.view().announce).toEqual({ messages: 1, sent: 0, failed: 0, unheard: 0 })

@@ -1,4 +1,7 @@
-/** How many peers each published message was handed to, and how many not, since the start. */
+/**
+ * Counts published messages and their successful and failed sends per topic, since the node
+ * started.
+ */
 import type { DeliveryView } from '../../bridge/views'
 import type { Delivery, Topic } from '../ports'
 import { TOPICS } from '../ports'
@@ -6,7 +9,7 @@ import { TOPICS } from '../ports'
 export class Deliveries {
   readonly #counts = new Map<Topic, DeliveryView>(TOPICS.map(topic => [topic, { messages: 0, sent: 0, failed: 0, unheard: 0 }]))
 
-  /** Counts the message now, and its receivers when the network has told them. */
+  /** Counts the message immediately, and its recipients once the network reports them. */
   note(topic: Topic, delivery: Promise<Delivery>): void {
     const counts = this.#counts.get(topic)!
     counts.messages++

@@ -1,4 +1,7 @@
-/** Follows the head that the fork choice names, and tells of what people notice about it: a reorganisation, a stall, its end. */
+/**
+ * Tracks the head selected by the fork choice, and emits an event when the chain reorganises,
+ * stalls or resumes.
+ */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { nextContext, transactionRules } from '../../core/chain/execute'
 import { TX_HEARTBEAT } from '../../core/state/transactions'
@@ -34,8 +37,11 @@ export class HeadWatch {
   }
 
   /**
-   * On a long tentative chain a heartbeat names a tentative block. When that one has lost its place, the heartbeat is void, and waiting in the mempool it would keep its
-   * sender from sending a better one: all who are here would fall silent on the chain.
+   * Removes heartbeats that are invalid at the new head from the mempool.
+   *
+   * On a long tentative chain, a heartbeat refers to a tentative block and becomes invalid if that
+   * block is reorganised away. Left in the mempool, it would stop its sender from sending a new
+   * one, and every online agent would appear inactive on the chain.
    */
   #dropVoidHeartbeats(head: BlockEntry): void {
     const { mempool, rules } = this.desk
@@ -52,7 +58,8 @@ export class HeadWatch {
     let ancestor: BlockEntry | undefined = before
     while (ancestor !== undefined && !tree.isAncestor(ancestor, head)) ancestor = tree.get(ancestor.parent)
     const ancestorHeight = ancestor?.height ?? tree.final.height
-    // A shorter head on the same branch is a stalled round that has ended, not a reorganisation.
+    // A lower head on the same branch means that a stalled round has ended, which is not a
+    // reorganisation.
     if (ancestor === head) return
     this.desk.event({ kind: 'reorg', height: head.height, hash: head.hash, depth: before.height - ancestorHeight, ancestorHeight })
   }

@@ -1,4 +1,4 @@
-/** A peer that means harm: each case is an attack on ranked rounds, ingress or catching up, seen from the node that is attacked. */
+/** Tests how a node withstands a Byzantine peer that attacks ranked rounds, ingress or catch-up. */
 import { describe, expect, it } from 'vitest'
 import { toHex, u32le } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -25,29 +25,29 @@ import { NodeTable } from '../testing/table'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const PARAMETERS = { minCommittee: 1, heartbeatTtl: 100_000 }
-/** The attacker, and a peer that is what it says. */
+/** The peer ids of the attacker and of an honest peer. */
 const LIAR = '666'
 const FRIEND = '7'
-/** A question and its answer. */
+/** The time from a request to its reply. */
 const ROUND_TRIP_MS = 5
-/** After which a question counts as unanswered. */
+/** The time after which a request counts as unanswered. */
 const SILENCE_MS = 3000
-/** Where a run ends at the latest: a node that asks so much asks for ever. */
+/** A run stops after this many requests, because the node is evidently in a request loop. */
 const MANY_QUESTIONS = 500
 
-/** A key of small order: under ZIP215 one signature of it fits every message. */
+/** A small-order public key. Under ZIP215, one signature by this key is valid for every message. */
 const NOBODY = new Uint8Array(32)
 const FITS_ALL = new Uint8Array(64)
 FITS_ALL[0] = 1
 
-/** One node, alone with whoever feeds it. Promises are kept at once. */
+/** A single node whose inputs the test supplies. Its vote records are stored immediately. */
 class Victim {
   readonly core: NodeCore
   now = TEST_TIME
   readonly effects: Effect[] = []
   questions = 0
   #wakeAt = TEST_TIME
-  /** Effects that `run` has looked at. */
+  /** The number of effects that `run` has processed. */
   #told = 0
 
   constructor(
@@ -75,12 +75,12 @@ class Victim {
     return this.give({ type: 'gossip', from, message: { kind, value } as unknown as Verified<MessageOf<GossipName>> })
   }
 
-  /** Answers a request of this node that is under way. */
+  /** Answers one of this node's pending requests. */
   answer<N extends ReplyName>(id: number, from: string, kind: N, value: MessageOf<N>['value']): Effect[] {
     return this.give({ type: 'reply', id, from, result: ok({ kind, value } as unknown as Verified<MessageOf<ReplyName>>) })
   }
 
-  /** Lets its own clock run; `reply` answers what it asks, at once. */
+  /** Advances the node's clock and passes each request that it makes to `reply`. */
   run(ms: number, reply: (request: Extract<Effect, { type: 'request' }>) => void = () => undefined): void {
     const until = this.now + ms
     for (;;) {
@@ -110,14 +110,14 @@ const announceOf = (block: BlockEntry, parentCertificate: Certificate[] = []): A
   body: [block.transactions!]
 })
 
-/** A chain of valid blocks from genesis on, each by the first in rank. */
+/** Builds a valid chain from genesis in which every block is from the first-ranked proposer. */
 function chainOf(network: TestNetwork, length: number): BlockEntry[] {
   const blocks: BlockEntry[] = []
   for (let i = 0; i < length; i++) blocks.push(makeBlock(network, blocks.at(-1) ?? network.tree.final))
   return blocks
 }
 
-/** The same place, another signer's name on it: well signed, and without any right to be there. */
+/** Returns a copy of a block that is validly signed by a key with no right to propose it. */
 function usurped(network: TestNetwork, block: BlockEntry, number: number): BlockEntry {
   const signer = signerAt(number)
   const header = { ...block.header, proposer: signer.publicKey }
@@ -125,17 +125,18 @@ function usurped(network: TestNetwork, block: BlockEntry, number: number): Block
   return rootEntry(hash, header, block.state!, signer.sign(proposalBytes(network.networkId, hash)), block.transactions!)
 }
 
-describe('anchors', () => {
+describe('recovery checkpoints', () => {
   function anchorBy(network: TestNetwork, block: BlockEntry, sender: Uint8Array): Transaction {
     const payload = encode(ReanchorPayload, { height: block.height, hash: block.hashBytes, validators: [{ publicKey: signerAt(66).publicKey, weight: 1 }] })
     return { kind: TX_REANCHOR, sender, nonce: 0, fee: 0n, payload, signature: FITS_ALL }
   }
 
-  it('R9: where no authority is named, a key that has signatures for everything is not one', () => {
+  it('R9: rejects a checkpoint from the all-zero key in a room without an authority', () => {
     const network = createNetwork(4, PARAMETERS)
     const [block] = chainOf(network, 1) as [BlockEntry]
     const anchor = anchorBy(network, block, NOBODY)
-    // The premise: its signature holds, so that nothing before the rule stops it.
+    // Confirm that the signature verifies, so that only the authority rule can reject the
+    // checkpoint.
     expect(verifier.verify({ publicKey: NOBODY, message: transactionBytes(network.networkId, anchor), signature: FITS_ALL })).toBe(true)
     const victim = new Victim(network, 1)
     victim.hear('announce', announceOf(block))
@@ -165,7 +166,7 @@ describe('catching up', () => {
     finalHash: new Uint8Array(32)
   })
 
-  it('M047: a body is asked for where the block was announced, and of the others in turn when that one does not have it', () => {
+  it('requests a body from its announcer first, and then from the other peers in turn', () => {
     const crowd = [...Array.from({ length: 8 }, (_, i) => `peer ${i}`), FRIEND, LIAR]
     for (const maker of [LIAR, FRIEND]) {
       const victim = new Victim(network, 3, crowd)
@@ -182,10 +183,13 @@ describe('catching up', () => {
     }
   })
 
-  /** A node at genesis whose peers claim heights; the liar's answers to range requests are as told, the friend's are good. */
+  /**
+   * Runs a node from genesis with two peers that claim to be ahead. The honest peer answers range
+   * requests correctly, and `adversaryReply` answers for the Byzantine peer.
+   */
   function catchUp(lie: (victim: Victim, request: Extract<Effect, { type: 'request' }>) => void): Victim {
     const victim = new Victim(network, 3)
-    // The blocks are not from the future.
+    // Advance the clock so that no block has a timestamp in the future.
     victim.now = chain.at(-1)!.header.timestamp
     victim.run(20_000, request => {
       const {
@@ -197,7 +201,8 @@ describe('catching up', () => {
         victim.answer(id, to, 'helloReply', hello(signerAt(to === LIAR ? 66 : 0).publicKey, to === LIAR ? 1_000_000 : 8))
       } else if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: [], votes: [], certificates: [] })
       else if (kind === 'bodiesRequest') victim.answer(id, to, 'bodiesReply', { blocks: [] })
-      // Nobody has a snapshot to show: eight blocks are too few, and the liar has nothing.
+      // Neither peer has a snapshot: eight blocks are too few for one, and the Byzantine peer has
+      // no chain.
       else if (kind === 'stateHeaderRequest') victim.answer(id, to, 'stateHeaderReply', { headers: [] })
       else if (kind === 'manifestRequest') victim.answer(id, to, 'manifestReply', { headers: [], blocks: [], manifest: new Uint8Array(0) })
       else if (kind === 'rangeRequest') {
@@ -218,16 +223,16 @@ describe('catching up', () => {
         return victim.give({ type: 'reply', id, from: LIAR, result: { ok: false, code: 'timeout', detail: '' } })
       }
     ]
-  ])('L3: a peer that claims a height it does not have and shows %s does not keep the node from the others', (_, answer) => {
+  ])('L3: catches up from honest peers when one peer claims a false height and sends %s', (_, answer) => {
     const victim = catchUp((node, { id }) => void answer(node, id))
     expect(victim.core.tree.final.height).toBe(8)
     expect(victim.asked('rangeRequest').filter(({ to }) => to === LIAR).length).toBeLessThan(12)
   })
 
-  it('L3: nor does one that shows final blocks which the node has had for long', () => {
+  it('L3: catches up from honest peers when one peer keeps sending blocks that are already final', () => {
     let shown = 0
     const victim = catchUp((node, { id }) => {
-      // One good range first, as bait; then the same again and again.
+      // The range is useful the first time, and the peer then repeats it.
       shown++
       node.answer(id, LIAR, 'rangeReply', range(1, 2))
     })
@@ -235,7 +240,7 @@ describe('catching up', () => {
     expect(shown).toBeLessThan(12)
   })
 
-  it('a heartbeat does not wait for a height that one peer of three merely claims', () => {
+  it('is not considered behind, which would delay its heartbeat, when one of three peers claims a false height', () => {
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, heartbeatTtl: 6 }), 3)
     expect(victim.core.peers.behind(0, () => true)).toBe(0)
     victim.give({ type: 'links', peers: [LIAR, '1', '2'] })
@@ -245,7 +250,7 @@ describe('catching up', () => {
 })
 
 describe('floods', () => {
-  it('S10, L1: proposals in an answer that nobody has a turn for leave room for the one that has', () => {
+  it('S10, L1: accepts the valid proposal after replies flood the node with proposals from ineligible proposers', () => {
     const network = createNetwork(4, PARAMETERS)
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
@@ -259,7 +264,7 @@ describe('floods', () => {
     expect(victim.core.tree.get(first.hash)?.state, 'the honest block is here and was executed').toBeTruthy()
   })
 
-  it('S10: a block whose parent nobody has costs a few questions and not one per round trip', () => {
+  it('S10: sends only a few requests for a parent block that no peer has', () => {
     const network = createNetwork(4, PARAMETERS)
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
@@ -274,7 +279,7 @@ describe('floods', () => {
     expect(victim.asked('bodiesRequest').length).toBeLessThan(30)
   })
 
-  it('S10: a flood of blocks whose parents nobody has costs no more questions than a few of them', () => {
+  it('S10: bounds the orphans and requests caused by a flood of blocks with unknown parents', () => {
     const network = createNetwork(4, PARAMETERS)
     const [first] = chainOf(network, 1) as [BlockEntry]
     const victim = new Victim(network, 3)
@@ -293,7 +298,7 @@ describe('floods', () => {
     expect(victim.core.orphanCount).toBeLessThanOrEqual(MAX_PARENTS_PER_PROPOSER)
     expect(victim.asked('bodiesRequest').length).toBeGreaterThan(0)
     expect(victim.asked('bodiesRequest').length).toBeLessThan(40)
-    // Somebody else's block still waits for its parent.
+    // An orphan from another proposer is still accepted.
     const other = { ...first.header, height: 2, parent: taggedHash('nobody', u32le(1000)), proposer: signerAt(1).publicKey }
     const signature = signerAt(1).sign(proposalBytes(network.networkId, blockHash(network.networkId, other)))
     const before = victim.core.orphanCount
@@ -301,7 +306,7 @@ describe('floods', () => {
     expect(victim.core.orphanCount).toBe(before + 1)
   })
 
-  it('R10: a tentative chain made in advance counts for nothing before its time', () => {
+  it('R10: ignores the blocks of a pre-built tentative chain until their timestamps are due', () => {
     const network = createNetwork(4, PARAMETERS)
     const chain = chainOf(network, 60)
     const victim = new Victim(network, 3)
@@ -331,7 +336,7 @@ describe('ingress', () => {
   const [a, b, c] = network.signers
   const open = (topic: 'announce' | 'vote' | 'tx', bytes: Uint8Array) => new Ingress(context).openGossip(LIAR, topic, bytes, messageId(bytes), 0)
 
-  it('S3, S10: a certificate with a hundred signers from outside costs no signature, in gossip, behind a proposal or in an answer', () => {
+  it('S3, S10: verifies no signature of a certificate by 100 non-validators, whether in gossip, a proposal or a reply', () => {
     const giant = certificateFor(network, strangers, first, VOTE_NOTARISE)
     expect(open('announce', encodeMessage('certificate', giant))).toMatchObject({ code: 'not-a-member' })
     const second = makeBlock(network, first)
@@ -343,7 +348,7 @@ describe('ingress', () => {
     expect(opened.message.value).toMatchObject({ certificates: [], announces: [{ parentCertificate: [] }] })
   })
 
-  it('a height whose set is not known here: what rests on it is left out of an answer before any signature is looked at', () => {
+  it('drops certificates for heights with an unknown validator set from a reply before verifying signatures', () => {
     const far = { height: 40, hashBytes: first.hashBytes }
     const giant = certificateFor(network, strangers, far, VOTE_NOTARISE)
     const reply = encodeMessage('roundsReply', { announces: [], votes: [], certificates: [giant, certificateFor(network, [a!, b!, c!], first)] })
@@ -352,7 +357,7 @@ describe('ingress', () => {
     expect(opened.checks).toHaveLength(3)
   })
 
-  it('replays from another network: every kind of message is refused by its signature', () => {
+  it('rejects every kind of message replayed from another network, because its signature is invalid', () => {
     const other = createNetwork(4, { ...PARAMETERS, name: new Uint8Array(32).fill(9) })
     const [theirs] = chainOf(other, 1) as [BlockEntry]
     const said: ['announce' | 'vote' | 'tx', Uint8Array][] = [
@@ -383,7 +388,7 @@ describe('ingress', () => {
     }
   })
 
-  it('S1: what a node has said in one room does not move another with the same people', () => {
+  it('S1: rejects all messages from another room that has the same validators', () => {
     const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS })
     table.run(9000)
     const victim = new Victim(createNetwork(4, { ...PARAMETERS, name: new Uint8Array(32).fill(9) }), 3, [])

@@ -39,7 +39,7 @@ const context = {
   isAgent: (key: Uint8Array) => known.has(toHex(key))
 }
 
-/** The template of a proposal at any height: what ingress checks does not depend on the state. */
+/** A template for proposals at any height. Ingress checks do not depend on the state. */
 const template = makeBlock(network, network.tree.final, { transactions: [compose.transfer(network.networkId, alice, 0, bob.publicKey, 5n)] })
 
 function announceAt(height: number, signer = alice) {
@@ -55,7 +55,7 @@ function presenceOf(signer = alice): Presence {
   return { ...presence, signature: signer.sign(presenceBytes(network.networkId, presence)) }
 }
 
-/** @param change what an honest author would not say */
+/** @param change field overrides that make the opinion invalid */
 function opinionOf(signer = alice, height = FINAL + 1, change: Partial<Opinion> = {}): Opinion {
   const thought = { height, hash: new Uint8Array(32).fill(height), verdict: VERDICT_APPROVE, score: POINTS_OFFSET + 12, reasons: [], ...change }
   return signOpinion(network.networkId, thought, signer)
@@ -79,7 +79,7 @@ const NAMES = Object.keys(VALID) as GossipName[]
 let ingress: Ingress
 beforeEach(() => void (ingress = new Ingress(context)))
 
-/** Open and admit, as a driver does. */
+/** Opens a message, verifies its signatures and admits it, as a driver would. */
 function gossip(
   topic: Topic,
   bytes: Uint8Array,
@@ -95,21 +95,21 @@ function gossip(
 
 const refused = (verdict: 'ignore' | 'reject', code: string) => ({ ok: false, verdict, code })
 
-describe('admission of gossip (PROTOCOL §5)', () => {
-  it.each(NAMES)('a valid %s is admitted', name => {
+describe('gossip admission (PROTOCOL §5)', () => {
+  it.each(NAMES)('admits a valid %s message', name => {
     const { topic, bytes } = VALID[name]
     const admitted = gossip(topic, bytes)
     expect(isRefusal(admitted) ? admitted.code : admitted.kind).toBe(name)
   })
 
-  it('oversized: refused by its length alone', () => {
+  it('rejects an oversized message by its length alone', () => {
     expect(gossip('announce', new Uint8Array(MAX_GOSSIP_BYTES + 1))).toMatchObject(refused('reject', 'too-large'))
     const vote = new Uint8Array(MESSAGES.vote.maxBytes + 2)
     vote[0] = MESSAGES.vote.id
     expect(gossip('vote', vote)).toMatchObject(refused('reject', 'too-large'))
   })
 
-  it('duplicate: ignored, from whomever it comes, and also when its first copy was refused', () => {
+  it('ignores a duplicate from any peer, even if the first copy was rejected', () => {
     gossip('vote', VALID.vote.bytes)
     expect(gossip('vote', VALID.vote.bytes)).toMatchObject(refused('ignore', 'duplicate'))
     expect(gossip('vote', VALID.vote.bytes, { from: 'another' })).toMatchObject(refused('ignore', 'duplicate'))
@@ -117,20 +117,20 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     expect(gossip('vote', Uint8Array.of(2))).toMatchObject(refused('ignore', 'duplicate'))
   })
 
-  it('malformed, unknown and empty', () => {
+  it('rejects malformed, unknown and empty messages', () => {
     expect(gossip('vote', Uint8Array.of(2, 1, 2, 3))).toMatchObject(refused('reject', 'malformed'))
     expect(gossip('vote', Uint8Array.of(250))).toMatchObject(refused('reject', 'unknown-kind'))
     expect(gossip('vote', new Uint8Array(0))).toMatchObject(refused('reject', 'empty'))
   })
 
-  it('a time that would have to be rounded is refused: two byte strings would be one value (F-05)', () => {
+  it('rejects a timestamp that would lose precision, because two encodings would decode to one value', () => {
     const { bytes } = VALID.presence
     const copy = bytes.slice()
     new DataView(copy.buffer).setBigUint64(1 + 32, 2n ** 53n + 1n, true)
     expect(gossip('presence', copy)).toMatchObject(refused('reject', 'malformed'))
   })
 
-  it('a message under another topic is refused, for every pair', () => {
+  it('rejects every kind of message on a topic that it does not belong to', () => {
     for (const name of NAMES) {
       for (const topic of TOPICS) {
         const door = new Ingress(context)
@@ -141,7 +141,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     }
   })
 
-  it('a request or a reply is no gossip', () => {
+  it('rejects requests and replies sent as gossip', () => {
     for (const name of ['helloRequest', 'helloReply'] as const) {
       const bytes = encodeMessage(name, {
         protocolMajor: 1,
@@ -156,7 +156,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     }
   })
 
-  it('below and above the window of heights (M051), its two edges included', () => {
+  it('ignores messages below or above the height window, with exact boundaries', () => {
     const vote = (height: number) => encodeMessage('vote', voteFor(network, alice, at(height)))
     const certificate = (height: number) => encodeMessage('certificate', certificateFor(network, [alice, bob, carol], at(height)))
     const announce = (height: number) => encodeMessage('announce', announceAt(height))
@@ -173,14 +173,14 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     }
   })
 
-  it('strangers: a voter outside the set (M039), an unregistered proposer or sender; a set that is not known here', () => {
+  it('ignores non-validators, unregistered proposers and senders, and heights with an unknown validator set', () => {
     expect(gossip('vote', encodeMessage('vote', voteFor(network, stranger, at(FINAL + 1))))).toMatchObject(refused('ignore', 'not-a-member'))
     expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 101))))).toMatchObject(refused('ignore', 'unknown-set'))
     expect(gossip('announce', encodeMessage('announce', announceAt(FINAL + 1, stranger)))).toMatchObject(refused('ignore', 'unknown-proposer'))
     expect(gossip('presence', encodeMessage('presence', presenceOf(stranger)))).toMatchObject(refused('ignore', 'unknown-sender'))
   })
 
-  it('unsigned (M042, F-12), signed by another, or signed for another network', () => {
+  it('rejects a message that is unsigned, signed by another key or signed for another network', () => {
     const vote = voteFor(network, alice, at(FINAL + 1))
     expect(gossip('vote', encodeMessage('vote', { ...vote, signature: new Uint8Array(64) }))).toMatchObject(refused('reject', 'bad-signature'))
     expect(gossip('vote', encodeMessage('vote', { ...vote, voter: bob.publicKey }))).toMatchObject(refused('reject', 'bad-signature'))
@@ -191,7 +191,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     expect(gossip('tx', encodeMessage('transaction', foreign))).toMatchObject(refused('reject', 'bad-signature'))
   })
 
-  it('one bad signature spoils a certificate, an announcement and a body', () => {
+  it('rejects a certificate, announcement or body that contains one invalid signature', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(FINAL + 1), VOTE_FINALISE)
     certificate.signatures[1] = { ...certificate.signatures[1]!, signature: new Uint8Array(64) }
     expect(gossip('announce', encodeMessage('certificate', certificate))).toMatchObject(refused('reject', 'bad-signature'))
@@ -201,7 +201,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     expect(gossip('announce', encodeMessage('announce', { ...announce, parentCertificate: [certificate] }))).toMatchObject(refused('reject', 'bad-signature'))
   })
 
-  it('a vote or certificate of no known kind, and signers who do not ascend (S3)', () => {
+  it('rejects an unknown vote kind and certificate signers that are not strictly ascending (S3)', () => {
     expect(gossip('vote', encodeMessage('vote', voteFor(network, alice, at(FINAL + 1), 3)))).toMatchObject(refused('reject', 'bad-vote-kind'))
     expect(gossip('announce', encodeMessage('certificate', certificateFor(network, [alice], at(FINAL + 1), 0)))).toMatchObject(
       refused('reject', 'bad-vote-kind')
@@ -212,7 +212,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     for (const wrong of [doubled, turned]) expect(gossip('announce', encodeMessage('certificate', wrong))).toMatchObject(refused('reject', 'certificate-order'))
   })
 
-  it('an opinion (R8): of a member, within its window and well signed, or it is not let in; one that contradicts itself is nobody honest’s', () => {
+  it('admits an opinion only if it is from a validator, within its window, validly signed and self-consistent (R8)', () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
     expect(isRefusal(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be final before all have spoken').toBe(false)
     expect(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS))).toMatchObject(refused('ignore', 'below-final'))
@@ -229,7 +229,7 @@ describe('admission of gossip (PROTOCOL §5)', () => {
     expect(gossip('presence', concat(four, Uint8Array.of(5, 0, 0)))).toMatchObject(refused('reject', 'malformed'))
   })
 
-  it('a transaction of no known kind or with a payload that is none', () => {
+  it('rejects a transaction with an unknown kind or a malformed payload', () => {
     const base = template.transactions![0]!
     const send = (change: object) => gossip('tx', encodeMessage('transaction', signTransaction(network.networkId, { ...base, ...change }, alice)))
     expect(send({ kind: 77 })).toMatchObject(refused('reject', 'unknown-transaction'))
@@ -238,7 +238,10 @@ describe('admission of gossip (PROTOCOL §5)', () => {
 })
 
 describe('token bucket', () => {
-  /** Distinct messages of this length until the bucket refuses one. @returns what they cost */
+  /**
+   * Sends distinct messages of this length until one is rate-limited.
+   * @returns the total cost of the messages before it
+   */
   function spendAll(length: number): number {
     for (let i = 0; i < 100_000; i++) {
       const bytes = new Uint8Array(length)
@@ -249,7 +252,7 @@ describe('token bucket', () => {
     throw new Error('the bucket has no bottom')
   }
 
-  it('who has spent the burst is ignored until time refills it; others are not held up', () => {
+  it('ignores a peer that has used up its burst until the bucket refills, without affecting other peers', () => {
     const spent = spendAll(MAX_GOSSIP_BYTES)
     expect(spent).toBeLessThanOrEqual(PEER_BURST_BYTES)
     expect(spent + MAX_GOSSIP_BYTES + MESSAGE_COST_BYTES).toBeGreaterThan(PEER_BURST_BYTES)
@@ -262,14 +265,14 @@ describe('token bucket', () => {
     expect(isRefusal(ingress.openRequest('peer', request, needMs))).toBe(false)
   })
 
-  it('a rate-limited message is not remembered: it is admitted when it comes again in time', () => {
-    // First large ones, then the smallest that cost anything, until nothing more is affordable.
+  it('admits a rate-limited message that is sent again after the bucket refills', () => {
+    // Drain the bucket with large messages first and then with tiny ones.
     for (const length of [MAX_GOSSIP_BYTES, 4]) spendAll(length)
     expect(gossip('vote', VALID.vote.bytes)).toMatchObject(refused('ignore', 'rate-limited'))
     expect(isRefusal(gossip('vote', VALID.vote.bytes, { now: 1000 }))).toBe(false)
   })
 
-  it('a clock that goes back neither refills nor throws', () => {
+  it('still admits messages after the clock moves backwards', () => {
     gossip('vote', VALID.vote.bytes, { now: 1000 })
     expect(isRefusal(gossip('presence', VALID.presence.bytes, { now: -5000 }))).toBe(false)
   })
@@ -286,7 +289,7 @@ describe('requests and replies', () => {
     finalHash: new Uint8Array(32)
   }
 
-  it('gossip and replies are refused as requests, other replies as replies', () => {
+  it('rejects gossip or a reply sent as a request, and a reply of the wrong kind', () => {
     for (const name of NAMES) expect(ingress.openRequest('peer', VALID[name].bytes, 0)).toMatchObject(refused('reject', 'unexpected-kind'))
     const reply = encodeMessage('helloReply', hello)
     expect(ingress.openRequest('peer', reply, 0)).toMatchObject(refused('reject', 'unexpected-kind'))
@@ -296,7 +299,7 @@ describe('requests and replies', () => {
     }
   })
 
-  it('a submission and every part of a reply must be signed', () => {
+  it('verifies the signatures in a submission and in every part of a reply', () => {
     const forged = { ...template.transactions![0]!, signature: new Uint8Array(64) }
     const header = template.header
     const cases = [
@@ -323,7 +326,7 @@ describe('requests and replies', () => {
     }
   })
 
-  it('a reply with a vote of no known kind or a disordered certificate is refused', () => {
+  it('rejects a reply with an unknown vote kind or with certificate signers out of order', () => {
     const certificate = certificateFor(network, [alice, bob, carol], at(1))
     const turned = { ...certificate, signatures: [...certificate.signatures].reverse() }
     expect(
@@ -334,15 +337,15 @@ describe('requests and replies', () => {
     )
   })
 
-  it('missing verdicts count as no', () => {
+  it('treats a missing verification result as an invalid signature', () => {
     const opened = ingress.openGossip('peer', 'vote', VALID.vote.bytes, 'id', 0)
     expect(isRefusal(opened)).toBe(false)
     if (!isRefusal(opened)) expect(ingress.admit(opened, [])).toMatchObject(refused('reject', 'bad-signature'))
   })
 })
 
-describe('a reading shared by several nodes', () => {
-  it('is decoded and inspected once, and each node decides for itself', () => {
+describe('a LazyMessage shared by several nodes', () => {
+  it('is decoded and inspected once, while each node applies its own checks', () => {
     const { topic, bytes } = VALID.vote
     const reading = readGossip(network.networkId, topic, bytes)
     const doors = [
@@ -359,7 +362,7 @@ describe('a reading shared by several nodes', () => {
     expect(reading.opened).toEqual(new Ingress(context).openGossip('peer', topic, bytes, 'id', 0))
   })
 
-  it('is not even looked at where size, a duplicate or the bucket refuse, and its signatures only where window and membership let it in', () => {
+  it('is not decoded if oversized, duplicate or rate-limited, and not opened unless the node can use it', () => {
     const looked: string[] = []
     class Watched extends Reading<GossipName> {
       override get decoded() {
@@ -385,8 +388,8 @@ describe('a reading shared by several nodes', () => {
   })
 })
 
-describe('whatever comes, nothing is thrown', () => {
-  it('any bytes at any door give a refusal or a message', () => {
+describe('arbitrary input', () => {
+  it('returns a rejection or a message for random bytes, without throwing', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 400 }),
@@ -405,7 +408,7 @@ describe('whatever comes, nothing is thrown', () => {
     )
   })
 
-  it('well-formed messages full of nonsense are opened or refused', () => {
+  it('handles well-formed messages with random contents without throwing', () => {
     fc.assert(
       fc.property(fc.constantFrom(...(Object.keys(MESSAGES) as MessageName[])), fc.gen(), (name, g) => {
         const value = sampleOf(MESSAGES[name].schema, below => g(fc.nat, { max: below - 1 }))
@@ -421,7 +424,7 @@ describe('whatever comes, nothing is thrown', () => {
     )
   })
 
-  it('no bit of a valid message can be flipped', () => {
+  it('rejects a valid message with any single bit flipped', () => {
     fc.assert(
       fc.property(fc.constantFrom(...NAMES), fc.nat(), (name, seed) => {
         const { topic, bytes } = VALID[name]
@@ -434,7 +437,7 @@ describe('whatever comes, nothing is thrown', () => {
     )
   })
 
-  it('the encoding of a vote is as long as its schema says, so that a bit flip hits a field', () => {
+  it('encodes a vote without padding, so that every flipped bit changes a field', () => {
     expect(VALID.vote.bytes.length).toBe(1 + encode(Vote, voteFor(network, alice, at(1))).length)
   })
 })

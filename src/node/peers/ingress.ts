@@ -1,12 +1,17 @@
 /**
- * The door for bytes from peers. Order of admission: size cap, duplicate, token bucket, decode (canonical, capped), height window, known member, signatures.
- * Cheap checks first, so that a flood is refused before it costs a signature. What comes out is `Verified`; nothing else makes such values.
+ * Validates all messages received from peers. This is the only source of `Verified` values.
  *
- * Two halves. What the bytes say by themselves is a `Reading`: it depends on nothing but the network, so that a driver that hands the same bytes to many
- * nodes may share one. Everything that depends on the node that reads (duplicate, bucket, window, membership) is `Ingress`.
+ * The checks run in this order: size limit, duplicate filter, token bucket, canonical decoding,
+ * height window, membership, signatures. Cheap checks come first, so that a flood is rejected
+ * before any signature is verified.
  *
- * Two drivers use it: the simulator checks signatures at once, a live node by promise. Therefore `open…` says which signatures must hold, and the driver
- * comes back through `admit`.
+ * `LazyMessage` does the work that depends only on the bytes and the network id, so a driver that
+ * delivers the same bytes to many nodes can share one instance. `Ingress` does the checks that
+ * depend on the receiving node.
+ *
+ * The simulator verifies signatures synchronously and a live node asynchronously. The `open…`
+ * methods therefore only list the signatures to verify, and the driver passes the results to
+ * `admit`.
  */
 import { hexOf } from '../../core/bytes'
 import { certificateChecks, certificateWeight, inspectCertificate } from '../../core/consensus/certificates'
@@ -28,26 +33,45 @@ import { REQUEST_NAMES, TOPIC_KINDS, replyTo } from '../messages'
 import type { GossipName, ReplyName, RequestName, Verified } from '../messages'
 import type { PeerId, Topic } from '../ports'
 
-/** Longest gossip message: an announcement with its body and a certificate. */
+/**
+ * The maximum size of a gossip message. The largest is an announcement with its body and a
+ * certificate.
+ */
 export const MAX_GOSSIP_BYTES = 48 * 1024
-/** Gossip messages whose ids are remembered: about a minute of the largest class. */
+/**
+ * The number of gossip message ids remembered to detect duplicates. It covers about a minute of
+ * traffic in the largest class.
+ */
 export const MAX_SEEN_MESSAGES = 16_384
-/** Bytes that a peer may hand over in the long run: votes and bodies of 30 members at 2 s need about 60 kB/s. */
+/**
+ * The sustained rate at which one peer may send. The votes and bodies of 30 members at 2 s per
+ * block need about 60 kB/s.
+ */
 export const PEER_BYTES_PER_SECOND = 1024 * 1024
-/** Bytes that it may hand over at once: four of the longest replies, for a node that catches up. */
+/**
+ * The burst that one peer may send. It fits four of the largest replies, for a node that is
+ * catching up.
+ */
 export const PEER_BURST_BYTES = 8 * 1024 * 1024
-/** What each message costs besides its bytes: a small message is work, too. */
+/** A fixed cost added to every message, because even a small message takes work to process. */
 export const MESSAGE_COST_BYTES = 256
 /**
- * What a request costs besides its own bytes, by kind: a proof is some dozens of hashes and up to 256 KiB, a state header the bytes of its certificate and sets. A peer may
- * ask for 64 proofs a second in the long run.
+ * Extra costs for requests that are expensive to answer. A proof takes dozens of hashes and up to
+ * 256 KiB, and a state header includes a certificate and validator sets. A peer may request 64
+ * proofs per second on average.
  */
 const PROOF_COST_BYTES = 16 * 1024
 const STATE_HEADER_COST_BYTES = 4 * 1024
-/** A manifest and a full reply of chunks in a large room: who fetches a state gets eight megabytes of it at once and one a second from then on, from each peer. */
+/**
+ * The costs of a manifest and of a full chunk reply in a large room. A syncing node can fetch a
+ * burst of 8 MB from each peer, and then 1 MB per second.
+ */
 const MANIFEST_COST_BYTES = 64 * 1024
 const CHUNKS_COST_BYTES = 256 * 1024
-/** For a witness the block is executed once more, a hundred milliseconds for a full one: two a second from each peer in the long run. */
+/**
+ * The cost of a witness, which requires executing the block again (about 100 ms for a full block).
+ * A peer may request two per second on average.
+ */
 const WITNESS_COST_BYTES = 512 * 1024
 const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.proofRequest.id]: PROOF_COST_BYTES,
@@ -57,54 +81,60 @@ const ANSWER_COST_BYTES: Readonly<Record<number, number>> = {
   [MESSAGES.witnessRequest.id]: WITNESS_COST_BYTES,
   [MESSAGES.packedWitnessRequest.id]: WITNESS_COST_BYTES
 }
-/** Token buckets kept, one per peer: more than a relay has links. */
+/**
+ * The maximum number of token buckets, one per peer. It exceeds the number of links that a relay
+ * has.
+ */
 const MAX_BUCKETS = 512
 
-/** What ingress must know of the node; all of it cheap to ask. */
+/** What ingress needs to know about the node. Every method must be cheap to call. */
 export interface IngressContext {
   networkId: Uint8Array
   finalHeight(): number
-  /** The validator set of that height; null: it is not known here. */
+  /** Returns the validator set of a height, or null if this node does not know it. */
   setAt(height: number): Members | null
   isAgent(publicKey: Uint8Array): boolean
 }
 
-/** For a door that belongs to no node. */
+/** A validator set that contains every key, for an ingress that is not attached to a node. */
 export const EVERYBODY: Members = { weights: { get: () => 1 } }
 
-/** A message that is well formed; it becomes `Verified` when all its checks hold. */
+/** A well-formed message. It becomes `Verified` once all its signature checks pass. */
 export interface Opened<N extends Message['kind']> {
   message: MessageOf<N>
   checks: SignatureCheck[]
 }
 
-/** `reject`: no honest peer would have sent it. `ignore`: useless to us, but nobody's fault. */
+/**
+ * Why a message was not admitted. `reject` means that no honest peer would have sent it. `ignore`
+ * means that this node cannot use it, but the sender is not at fault.
+ */
 export type Refusal = Failure & { verdict: 'ignore' | 'reject' }
 
 function refuse(verdict: Refusal['verdict'], failure: Failure): Refusal {
   return { ...failure, verdict }
 }
 
-/** A message before anything is known of its reader. */
+/** A received message, independent of the node that receives it. */
 export interface Readable<N extends Message['kind']> {
   readonly bytes: Uint8Array
-  /** Of the bytes. */
+  /** The length of `bytes`. */
   readonly size: number
-  /** The message, canonical and within its caps, or the codec's failure. */
+  /** The decoded message, or the decoding error if it is not canonical or exceeds its limits. */
   readonly decoded: Result<MessageOf<N>>
-  /** The message with all signatures that must hold, or why no node can use it. */
+  /** The message with the signatures to verify, or the reason why it is invalid for every node. */
   readonly opened: Opened<N> | Refusal
 }
 
 /**
- * What bytes say by themselves, whoever reads them. Lazy, since a message may be refused before anybody has to look into it; each step happens once. The values
- * are shared between readers: nobody may write to them.
+ * Decodes and inspects a message on first access, because ingress may reject it before either step
+ * is needed. The results are cached and shared between nodes, so callers must not modify them.
  */
 export class Reading<N extends Message['kind']> implements Readable<N> {
   #decoded: Result<MessageOf<N>> | null = null
   #opened: Opened<N> | Refusal | null = null
 
-  /** @param allowed kinds that may come through this door */
+  /** @param allowed the message kinds that are acceptable here */
   constructor(
     readonly networkId: Uint8Array,
     readonly bytes: Uint8Array,
@@ -130,32 +160,38 @@ export class Reading<N extends Message['kind']> implements Readable<N> {
   }
 }
 
-/** A gossip message under its topic. */
+/** Wraps a gossip message, allowing only the kinds that belong to its topic. */
 export function readGossip(networkId: Uint8Array, topic: Topic, bytes: Uint8Array): Reading<GossipName> {
   return new Reading(networkId, bytes, TOPIC_KINDS[topic])
 }
 
-/** A peer's request. */
+/** Wraps a request from a peer. */
 function readRequest(networkId: Uint8Array, bytes: Uint8Array): Reading<RequestName> {
   return new Reading(networkId, bytes, REQUEST_NAMES)
 }
 
-/** The answer to a request of this kind. */
+/** Wraps a reply, allowing only the kind that matches the request. */
 function readReply(networkId: Uint8Array, request: RequestName, bytes: Uint8Array): Reading<ReplyName> {
   return new Reading(networkId, bytes, [replyTo(request)])
 }
 
-/** Ids of gossip that has been let in. */
+/** The ids of gossip messages that have already been processed. */
 export type SeenIds<Id = string> = Pick<GenerationMap<Id, true>, 'get' | 'set'>
 
-/** A token bucket for each peer, as one number: when it will be full again, on the scale of `Ingress.#earned`. */
+/**
+ * One token bucket per peer. Each is stored as the value of `Ingress.#refilledBytes` at which it
+ * will be full again.
+ */
 export type Buckets = Pick<GenerationMap<PeerId, number>, 'get' | 'set'>
 
 export class Ingress<Id = string> {
   readonly #context: IngressContext
   readonly #seen: SeenIds<Id>
   readonly #buckets: Buckets
-  /** Bytes that have flowed into every bucket since the start, and up to when, ms. */
+  /**
+   * The total number of bytes added to each bucket since the start, and the time of the last refill
+   * in milliseconds.
+   */
   #earned = 0
   #earnedAt = Infinity
 
@@ -166,8 +202,9 @@ export class Ingress<Id = string> {
   }
 
   /**
-   * @param id content id of the bytes (`messageId`), which networks compute anyway
-   * @param reading of these very bytes under this topic, where the driver has one already
+   * Runs all checks on a gossip message except signature verification.
+   * @param id the content id of the bytes (`messageId`), which the network has already computed
+   * @param lazyMessage an existing wrapper for the same bytes and topic, if the driver has one
    */
   openGossip(
     from: PeerId,
@@ -182,30 +219,34 @@ export class Ingress<Id = string> {
     if (!this.#spend(from, bytes.length, now)) return refuse('ignore', fail('rate-limited'))
     const { decoded } = reading
     const unwelcome = decoded.ok ? this.#unwelcome(decoded.value) : null
-    // What is merely too early for this node (an unknown set, a proposer not registered here yet) may come again and be welcome then.
+    // The id is not recorded, because a message that is merely early (its validator set or proposer
+    // is not known yet) may be useful when it arrives again.
     if (unwelcome !== null) return unwelcome
     this.#seen.set(id, true)
     return reading.opened
   }
 
-  /** A request costs the asker; its meaning needs no signature, except for the transactions in a submission. */
+  /**
+   * Charges a request to the sender's token bucket and opens it. Requests carry no signatures,
+   * apart from the transactions in a submission.
+   */
   openRequest(
     from: PeerId,
     bytes: Uint8Array,
     now: number,
     reading: Readable<RequestName> = readRequest(this.#context.networkId, bytes)
   ): Opened<RequestName> | Refusal {
-    // The first byte is the kind: what is dear to answer is paid for before it is even decoded.
+    // The first byte is the message kind, so an expensive request is charged before it is decoded.
     const price = ANSWER_COST_BYTES[bytes[0] ?? 0] ?? 0
     return this.#spend(from, bytes.length + price, now) ? reading.opened : refuse('ignore', fail('rate-limited'))
   }
 
-  /** The answer to a request of ours: of the kind that was asked for, every part well formed. */
+  /** Opens a reply, which must be well formed and of the kind that matches the request. */
   openReply(request: RequestName, bytes: Uint8Array): Opened<ReplyName> | Refusal {
     return this.openAnswer(readReply(this.#context.networkId, request, bytes).opened)
   }
 
-  /** The same of one that a driver has opened already. */
+  /** Like `openReply`, but for a reply that the driver has already opened. */
   openAnswer(opened: Opened<ReplyName> | Refusal): Opened<ReplyName> | Refusal {
     if (isRefusal(opened) || opened.message.kind !== 'roundsReply') return opened
     const { certificates, announces } = opened.message.value
@@ -214,8 +255,12 @@ export class Ingress<Id = string> {
   }
 
   /**
-   * An answer about rounds may hold sixty certificates of a hundred signers each. Those that this node cannot count anyway (its set of that height is not known, or does not
-   * have these members) are left out before a signature is looked at. Nobody's fault: after an anchor two honest nodes know different sets for a while.
+   * Removes the certificates that this node cannot count from a rounds reply, before any signature
+   * is verified. A reply can hold 60 certificates with 100 signers each.
+   *
+   * A certificate cannot be counted if the validator set of its height is unknown or lacks one of
+   * its signers. The sender is not at fault, because honest nodes disagree about the set for a
+   * while after a recovery checkpoint.
    */
   #weeded(message: MessageOf<'roundsReply'>): Opened<ReplyName> {
     const { announces, votes, certificates } = message.value
@@ -231,7 +276,10 @@ export class Ingress<Id = string> {
     return { message: weeded, checks: checks.value }
   }
 
-  /** Closes the matter: all signatures hold, so the message is verified; or one does not, which no honest peer would have handed over. */
+  /**
+   * Returns the message as `Verified` if all its signatures are valid. Otherwise rejects it, since
+   * no honest peer would have sent it.
+   */
   admit<N extends Message['kind']>(opened: Opened<N>, verdicts: readonly boolean[]): Verified<MessageOf<N>> | Refusal {
     const bad = opened.checks.findIndex((_, i) => verdicts[i] !== true)
     return bad === -1 ? (opened.message as Verified<MessageOf<N>>) : refuse('reject', fail('bad-signature', `signature ${bad + 1} of ${opened.checks.length}`))
@@ -246,27 +294,36 @@ export class Ingress<Id = string> {
     return true
   }
 
-  /** @param late heights at and below the final one that are still let in */
+  /**
+   * Checks that a height is within the accepted window.
+   * @param late how many heights at and below the final height are still accepted
+   */
   #outside(height: number, late = 0): Refusal | null {
     const final = this.#context.finalHeight()
     if (height + late <= final) return BELOW_FINAL
     return height > final + HEIGHT_WINDOW ? ABOVE_WINDOW : null
   }
 
-  /** Only members of the set of a height have a say there. */
+  /** Checks that a key belongs to the validator set of a height. */
   #stranger(publicKey: Uint8Array, height: number): Refusal | null {
     const set = this.#context.setAt(height)
     return set === null ? UNKNOWN_SET : set.weights.get(hexOf(publicKey)) === undefined ? NOT_A_MEMBER : null
   }
 
-  /** The same of all who signed a certificate: a hundred signatures of strangers are not worth a look. */
+  /**
+   * Checks that all signers of a certificate are validators, so that outsiders' signatures are
+   * never verified.
+   */
   #strangers(certificate: Certificate | undefined): Refusal | null {
     if (certificate === undefined || certificate.signatures.length === 0) return null
     const set = this.#context.setAt(certificate.height)
     return set === null ? UNKNOWN_SET : certificateWeight(certificate, set) === null ? NOT_A_MEMBER : null
   }
 
-  /** Why this node has no use for the message now, before any signature is looked at; nobody's fault. */
+  /**
+   * Returns the reason to ignore a message that this node cannot use yet or any more. It runs
+   * before signature verification and never blames the sender.
+   */
   #unwelcome(message: MessageOf<GossipName>): Refusal | null {
     switch (message.kind) {
       case 'vote':
@@ -291,7 +348,7 @@ export class Ingress<Id = string> {
   }
 }
 
-// Made once: under a flood, a refusal must cost nothing.
+// These are allocated once, so that rejecting a flood is cheap.
 const DUPLICATE = refuse('ignore', fail('duplicate'))
 const BELOW_FINAL = refuse('ignore', fail('below-final'))
 const ABOVE_WINDOW = refuse('ignore', fail('above-window'))
@@ -300,13 +357,16 @@ const NOT_A_MEMBER = refuse('ignore', fail('not-a-member'))
 const UNKNOWN_PROPOSER = refuse('ignore', fail('unknown-proposer'))
 const UNKNOWN_SENDER = refuse('ignore', fail('unknown-sender'))
 
-// ------------------------------------------------------------------------------------------------- signatures that must hold
+// ------------------------------------------------------------- Collecting the signatures to verify
 
 const NO_CHECKS = ok<SignatureCheck[]>([])
 
 /**
- * @param isProven whether the signatures in this very object have held before; values are never written to, so they need no second look
- * @returns every signature inside a message, or what is wrong with it in any state
+ * Lists the signatures in a message that must be verified.
+ * @param isProven returns true for an object whose signatures have already been verified; messages
+ *   are immutable, so such parts are skipped
+ * @returns the signature checks, or an error if the message is invalid regardless of the chain
+ *   state
  */
 export function checksOf(networkId: Uint8Array, message: Message, isProven: (part: object) => boolean = () => false): Result<SignatureCheck[]> {
   const unlessProven =
@@ -358,7 +418,8 @@ export function checksOf(networkId: Uint8Array, message: Message, isProven: (par
       return all([...message.value.headers.map(stateHeader), ...message.value.blocks.map(block)])
     case 'proofReply':
       return all(message.value.proof.map(({ header }) => stateHeader(header)))
-    // Those of the block are the light node's to verify: which of them fails is what it wants to know.
+    // The light node verifies the block's own signatures, because it needs to know which of them is
+    // invalid.
     case 'witnessReply':
     case 'packedWitnessReply':
       return all(message.value.found.map(({ proof }) => stateHeader(proof.header)))

@@ -12,8 +12,8 @@ const hello = (key: number, finalHeight: number) => ({
   finalHash: new Uint8Array(32)
 })
 
-describe('what peers say', () => {
-  it('a word reaches every link that names its key, whichever of them come, go or name another one', () => {
+describe('PeerBook', () => {
+  it('applies a presence message to every peer with that key, as peers connect, disconnect and change keys', () => {
     for (let seed = 1; seed <= 50; seed++) {
       const random = new Random(seed)
       const [book, keys] = [new PeerBook(), new Map()]
@@ -31,16 +31,16 @@ describe('what peers say', () => {
     }
   })
 
-  it('a peer that claims to be ahead and has nothing to show is no longer followed; one that keeps its word is', () => {
+  it('stops choosing a peer whose claims to be ahead prove empty, until it supplies blocks again', () => {
     const book = new PeerBook()
     book.replaceLinks(['liar', 'honest'])
     book.noteHello('liar', hello(1, 1_000_000), 10)
     book.noteHello('honest', hello(2, 20), 10)
-    // In turn, not the one that claims most: it may be one that only claims.
+    // Peers are chosen in turn, because the highest claim may be false.
     expect(new Set([book.nextAhead(10)?.peer, book.nextAhead(10)?.peer])).toEqual(new Set(['liar', 'honest']))
     for (let i = 0; i < 3; i++) {
       book.noteClaim('liar', false)
-      // Good answers to other questions do not make its claim better.
+      // Answering other requests does not restore the credibility of its claim.
       book.noteSuccess('liar')
     }
     expect([book.nextAhead(10)?.peer, book.nextAhead(10)?.peer]).toEqual(['honest', 'honest'])
@@ -50,7 +50,7 @@ describe('what peers say', () => {
     expect(book.nextAhead(19)?.peer).toBe('liar')
   })
 
-  it('D-40: how far the others are is their median: one that boasts cannot move it', () => {
+  it('estimates the lag from the median claim, so that one false claim cannot skew it', () => {
     const book = new PeerBook()
     book.replaceLinks(['a', 'b', 'c'])
     book.noteHello('a', hello(1, 1_000_000), 10)
@@ -60,7 +60,7 @@ describe('what peers say', () => {
     expect(new PeerBook().behind(10, () => true)).toBe(0)
   })
 
-  it('newcomers, who are as far behind as whoever asks, do not hide how far the room is', () => {
+  it('does not let other newcomers hide how far ahead the voters are', () => {
     const book = new PeerBook()
     book.replaceLinks(['server', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) book.noteHello(peer, hello(2 + i, 0), 0)
@@ -72,7 +72,7 @@ describe('what peers say', () => {
     expect(book.behind(0, votes), 'one that never says hello hides nothing either').toBe(4000)
   })
 
-  it('nor where nobody is known who votes, once the own block is old; who is at the head of a living room follows no single boast', () => {
+  it('without known voters, ignores peers that are not ahead only if its own final block is old', () => {
     const book = new PeerBook()
     book.replaceLinks(['boaster', 'member', 'x', 'y', 'z'])
     for (const [i, peer] of ['x', 'y', 'z'].entries()) book.noteHello(peer, hello(3 + i, 7), 7)
@@ -82,7 +82,7 @@ describe('what peers say', () => {
     expect(book.behind(7, () => false, 1)).toBe(0)
   })
 
-  it('who fails sits out, and is asked again', () => {
+  it('skips a failing peer for some turns and then retries it', () => {
     const book = new PeerBook()
     book.replaceLinks(['dead', 'alive'])
     for (let i = 0; i < 6; i++) book.noteFailure('dead')
@@ -95,7 +95,7 @@ describe('what peers say', () => {
     expect(asked).toContain('dead')
   })
 
-  it('a peer that left is forgotten with all it said; one that stays is not new again', () => {
+  it('forgets a disconnected peer and does not report a remaining peer as new', () => {
     const book = new PeerBook()
     expect(book.replaceLinks(['a', 'b'])).toEqual(['a', 'b'])
     book.noteHello('a', hello(1, 5), 0)
@@ -104,11 +104,11 @@ describe('what peers say', () => {
     expect(book.strangers()).toEqual(['b', 'c'])
   })
 
-  describe('V029, D-40: how far the ready peers are ahead', () => {
+  describe('leads of ready peers', () => {
     const all = () => true
     const none = () => false
 
-    it('V071: keys without a vote have no voice where a voter has one, however many they are', () => {
+    it('ignores the claims of any number of non-voters when a voter is ready', () => {
       const book = new PeerBook()
       const free = ['x', 'y', 'z']
       book.replaceLinks(['voter', ...free])
@@ -119,7 +119,7 @@ describe('what peers say', () => {
       expect(book.leads(10, all, none), 'a newcomer that has found no voter yet').toEqual([0, 999_990, 999_990, 999_990])
     })
 
-    it('V071, V072: counts who is linked, has said who it is, and answers', () => {
+    it('counts only connected peers that have sent a hello and answer requests', () => {
       const book = new PeerBook()
       book.replaceLinks(['a', 'b', 'stranger'])
       book.noteHello('a', hello(1, 12), 10)
@@ -131,7 +131,7 @@ describe('what peers say', () => {
       expect(book.leads(10, all, all)).toEqual([2, -1])
     })
 
-    it('V071: further links of one agent are no further voices', () => {
+    it('counts an agent with several connections once', () => {
       const book = new PeerBook()
       book.replaceLinks(['a', 'a2', 'a3', 'b'])
       for (const peer of ['a', 'a2', 'a3']) book.noteHello(peer, hello(1, 0), 10)
@@ -139,7 +139,7 @@ describe('what peers say', () => {
       expect(book.leads(10, all, all)).toEqual([-10, 0])
     })
 
-    it('own progress since a peer spoke catches up with it and never overtakes it', () => {
+    it('reduces a peer’s lead as this node advances, but not below zero', () => {
       const book = new PeerBook()
       book.replaceLinks(['ahead', 'level', 'behind'])
       book.noteHello('ahead', hello(1, 15), 10)
@@ -155,7 +155,7 @@ describe('what peers say', () => {
       expect(book.leads(30, all, all)).toEqual([0, 0, -1])
     })
 
-    it('a peer that does not tell how it goes on is not taken for behind', () => {
+    it('does not count a peer as behind if it sends no presence messages', () => {
       const book = new PeerBook()
       book.replaceLinks(['ahead', 'behind'])
       book.noteHello('ahead', hello(1, 15), 10)
@@ -163,7 +163,7 @@ describe('what peers say', () => {
       expect(book.leads(10, none, all)).toEqual([5, 0])
     })
 
-    it('a peer whose claims came to nothing does not count as ahead', () => {
+    it('does not count a peer as ahead after repeated empty claims', () => {
       const book = new PeerBook()
       book.replaceLinks(['liar'])
       book.noteHello('liar', hello(1, 1000), 10)

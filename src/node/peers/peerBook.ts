@@ -1,4 +1,7 @@
-/** What linked peers have said about their heights, and who answered lately. Bounded; a hint for whom to ask, never a reason to believe. */
+/**
+ * The heights that a connected peer has reported and how reliably it answers. This only guides
+ * which peer to ask, and is never treated as proof.
+ */
 import { hexOf } from '../../core/bytes'
 import { MAX_KNOWN_PEERS } from '../../core/limits'
 import { ROLE_LIGHT } from '../../core/schema'
@@ -8,47 +11,68 @@ import { medianLead } from '../turns/proofOfSync'
 
 export interface PeerNote {
   peer: PeerId
-  /** Hex; null until the peer has said hello. */
+  /** The peer's public key in hex, or null until it has sent a hello. */
   publicKey: string | null
-  /** The same as it came. */
+  /** The same key as bytes. */
   key: Uint8Array | null
-  /** The next peer that names the same key. */
+  /** The next peer that claims the same public key, forming a linked list. */
   twin: PeerNote | null
-  /** It keeps no blocks: it is never asked, and its heights say nothing. */
+  /**
+   * Whether the peer is a light node. Light nodes store no blocks, so they get no requests and
+   * their heights are ignored.
+   */
   light: boolean
   height: number
   finalHeight: number
-  /** How far its final block was behind this node's own when it told: 0 or less. The node's own progress since then says nothing about the peer. */
+  /**
+   * The peer's final height minus this node's at the time of the report, capped at 0. It is stored
+   * so that this node's later progress does not make the peer appear to fall behind.
+   */
   lead: number
-  /** Failed requests since the last good one. */
+  /** The number of consecutive failed requests. */
   failures: number
-  /** Turns that this peer still sits out: doubles with each failure in a row, so that a dead peer costs little and a revived one is found again. */
+  /**
+   * The number of turns for which this peer is still skipped. It doubles with each consecutive
+   * failure, so a dead peer costs little and a recovered peer is eventually retried.
+   */
   skip: number
-  /** Times it claimed to be ahead and then had nothing to show; forgiven when it does. */
+  /** How many times in a row the peer claimed to be ahead but supplied no blocks. */
   emptyClaims: number
-  /** It has shown a final block that conflicts with this node's, so its heights count nowhere. */
+  /**
+   * Whether the peer has shown a final block that conflicts with this node's. If so, its heights
+   * are ignored.
+   */
   conflicts: boolean
 }
 
-/** Failures in a row after which a peer's claims of height are ignored: they count again when it answers. */
+/**
+ * A peer's height claims are ignored after this many consecutive failures or empty claims, until it
+ * answers properly again.
+ */
 const DISTRUST_AFTER = 3
-/** Final blocks that nobody is behind who is merely late. */
+/** A lag of this many final blocks cannot be explained by ordinary network delay. */
 const LONG_WAY = 64
-/** Longest a failing peer sits out, turns. */
+/** The maximum number of turns for which a failing peer is skipped. */
 const MAX_SKIP = 16
 
 export class PeerBook {
   /** The peers that are known to run on this machine. */
   local: readonly PeerId[] = []
   readonly #notes = new Map<PeerId, PeerNote>()
-  /** The first of the same notes by public key: nothing keeps two peers from naming the same one. */
+  /** The first peer for each public key. Several peers can claim the same key. */
   readonly #byKey = new Map<string, PeerNote>()
   #turn = 0
-  /** No peer claims more final blocks. Nearly always that settles who is ahead, which is asked after most inputs. */
+  /**
+   * An upper bound on the final heights that peers claim. The node checks whether it is behind
+   * after most inputs, and this value usually answers that without a scan.
+   */
   #highest = 0
   #strangers = 0
 
-  /** @returns the peers that are new */
+  /**
+   * Replaces the set of connected peers.
+   * @returns the newly connected peers
+   */
   replaceLinks(peers: readonly PeerId[]): PeerId[] {
     const present = new Set(peers.slice(0, MAX_KNOWN_PEERS))
     for (const [peer, note] of this.#notes) {
@@ -81,7 +105,7 @@ export class PeerBook {
     return this.#notes.size
   }
 
-  /** Whether some peer has not said hello yet. */
+  /** Whether any peer has yet to send a hello. */
   get hasStrangers(): boolean {
     return this.#strangers > 0
   }
@@ -90,7 +114,7 @@ export class PeerBook {
     return [...this.#notes.values()]
   }
 
-  /** @param ownFinal this node's final height at this moment */
+  /** @param ownFinal this node's current final height */
   noteHello(peer: PeerId, hello: Hello, ownFinal: number): void {
     const note = this.#notes.get(peer)
     if (note === undefined) return
@@ -109,13 +133,13 @@ export class PeerBook {
     this.#noteHeights(note, hello, ownFinal)
   }
 
-  /** @param ownFinal this node's final height at this moment */
+  /** @param ownFinal this node's current final height */
   notePresence(presence: Presence, ownFinal: number): void {
     for (let note = this.#byKey.get(hexOf(presence.sender)) ?? null; note !== null; note = note.twin) this.#noteHeights(note, presence, ownFinal)
   }
 
   #noteHeights(note: PeerNote, { height, finalHeight }: Pick<Hello, 'height' | 'finalHeight'>, ownFinal: number): void {
-    // A final height that falls means that the peer has discarded its history.
+    // A lower final height means that the peer has discarded its history.
     if (finalHeight < note.finalHeight) note.conflicts = false
     note.height = height
     note.finalHeight = finalHeight
@@ -146,7 +170,7 @@ export class PeerBook {
     if (note !== undefined) Object.assign(note, { failures: 0, skip: 0 })
   }
 
-  /** It said that it is ahead; it turned out true or not. */
+  /** Records whether a peer that claimed to be ahead supplied the blocks to prove it. */
   noteClaim(peer: PeerId, kept: boolean): void {
     const note = this.#notes.get(peer)
     if (note !== undefined) note.emptyClaims = kept ? 0 : note.emptyClaims + 1
@@ -161,7 +185,7 @@ export class PeerBook {
     return this.#notes.get(peer)?.conflicts ?? false
   }
 
-  /** Those that have blocks, or may have. */
+  /** Returns the peers that are not known to be light nodes. */
   #useful(): PeerNote[] {
     return this.all().filter(note => !note.light)
   }
@@ -170,18 +194,26 @@ export class PeerBook {
     return this.all().filter(isCredible)
   }
 
-  /** It is there, has blocks, and has not failed lately. */
+  /**
+   * Returns whether the peer is connected, stores blocks and is not being skipped after a failure.
+   */
   maySend(peer: PeerId): boolean {
     const note = this.#notes.get(peer)
     return note !== undefined && !note.light && note.skip === 0
   }
 
-  /** @param publicKey hex @returns a link to this agent; null: there is none, or it has not said who it is */
+  /**
+   * @param publicKey an agent's public key in hex
+   * @returns a connected peer that has identified itself with this key, or null
+   */
   linkTo(publicKey: string): PeerId | null {
     return this.#byKey.get(publicKey)?.peer ?? null
   }
 
-  /** The next one to ask, in turn; who failed lately sits out a few turns. */
+  /**
+   * Returns the next peer to ask, in round-robin order. Peers that failed recently are skipped for
+   * a few turns.
+   */
   next(): PeerId | null {
     const notes = this.#useful()
     for (let i = 0; i < notes.length; i++) {
@@ -192,7 +224,7 @@ export class PeerBook {
     return notes.length === 0 ? null : notes[this.#turn++ % notes.length]!.peer
   }
 
-  /** Peers that have not said hello yet, those first that have not failed. */
+  /** Returns the peers that have not sent a hello yet, those with the fewest failures first. */
   strangers(): PeerId[] {
     return this.all()
       .filter(note => note.publicKey === null)
@@ -201,8 +233,9 @@ export class PeerBook {
   }
 
   /**
-   * One of the trusted peers that claim final blocks beyond the next one, in turn. Not the one that claims most: whoever boasts would be asked first, and for ever, by a
-   * node that waits for its answer.
+   * Returns a credible peer that claims to be at least two final blocks ahead, in round-robin
+   * order. Choosing the highest claim would let a Byzantine peer attract every request and stall
+   * the node.
    */
   nextAhead(ownFinal: number): PeerNote | null {
     if (this.#highest <= ownFinal + 1) return null
@@ -210,7 +243,7 @@ export class PeerBook {
     return ahead.length === 0 ? null : ahead[this.#turn++ % ahead.length]!
   }
 
-  /** Credible peers that claim final blocks above this height, the furthest first. */
+  /** Returns the credible peers that claim a final height above this one, highest first. */
   aheadOf(finalHeight: number): PeerId[] {
     if (this.#highest <= finalHeight) return []
     return this.#credible()
@@ -220,16 +253,19 @@ export class PeerBook {
   }
 
   /**
-   * How far each ready peer is ahead of this node, in final blocks; negative when it is behind. Ready is who has said hello and answers. A claim to be ahead
-   * counts only while the peer has something to show for it.
-   * @param tells whether the owner of a public key tells its heights now and then. A newcomer does not before a block lets it in: that it was behind when it said
-   * hello says nothing about now, and those who make the blocks would wait for it, and it for a block.
-   * @param votes whether it (hex) has a vote. Keys cost nothing: where any voter is ready, all others are there, and say what the voters say.
+   * Returns how many final blocks each ready peer is ahead of this node (negative if it is behind).
+   * A peer is ready if it has sent a hello and answers requests. Its claim to be ahead counts only
+   * while it can supply the blocks.
+   * @param reportsHeights whether the owner of a key sends presence messages. A newcomer sends none
+   *   until a block registers it, so its hello is stale. Counting it as behind would deadlock, with
+   *   the proposers and the newcomer waiting for each other.
+   * @param isVoter whether a public key (hex) has a vote. Keys are free to create, so if any voter
+   *   is ready, every non-voter is given the voters' median lead.
    */
   leads(ownFinal: number, tells: (publicKey: Uint8Array) => boolean, votes: (publicKey: string) => boolean): number[] {
     const ofVoters: number[] = []
     const ofOthers: number[] = []
-    // By key: a second link gives nobody a second voice.
+    // Count each key once, so that extra connections give an agent no extra influence.
     this.#byKey.forEach((first, publicKey) => {
       let ahead = -Infinity
       for (let note: PeerNote | null = first; note !== null; note = note.twin) {
@@ -245,13 +281,15 @@ export class PeerBook {
   }
 
   /**
-   * Heights between `finalHeight` and the room: the median of what trusted peers claim, so that one of
-   * three cannot move it. Newcomers are as far behind as whoever asks, and would hide how far the room
-   * is: where those who vote are a long way ahead, they are believed, and where this node's final block is
-   * old, those who are no further say nothing. Nor does a peer that has not said hello: a frozen tab
-   * never does.
-   * @param votes whether the owner of a public key (hex) has a vote
-   * @param age of this node's final block, in blocks that a room makes meanwhile
+   * Estimates how many final blocks the room is ahead of `finalHeight`. It uses the median claim of
+   * the credible peers, so one peer in three cannot skew it. Peers that have sent no hello, such as
+   * frozen tabs, are ignored.
+   *
+   * Other newcomers are as far behind as this node and would drag the median down. The voters'
+   * median therefore takes precedence if it is far ahead, and peers that are not ahead are ignored
+   * if this node's final block is old.
+   * @param isVoter whether a public key (hex) has a vote
+   * @param age the age of this node's final block, in block intervals
    */
   behind(finalHeight: number, votes: (publicKey: string) => boolean, age = 0): number {
     if (this.#highest <= finalHeight) return 0
@@ -265,7 +303,10 @@ export class PeerBook {
     return voted >= LONG_WAY ? Math.max(said, voted) : said
   }
 
-  /** The most final blocks that any trusted peer claims to be ahead: where no more than its proof is at stake. */
+  /**
+   * Returns the largest lead, in final blocks, that any credible peer claims. Use it only where a
+   * false claim costs no more than asking for proof.
+   */
   furthest(finalHeight: number): number {
     if (this.#highest <= finalHeight) return 0
     let furthest = 0
@@ -274,7 +315,7 @@ export class PeerBook {
   }
 }
 
-/** It has blocks, and what it says of its heights may be believed. */
+/** Returns whether a peer stores blocks and its height claims can be taken into account. */
 const isCredible = ({ light, conflicts, failures, emptyClaims }: PeerNote): boolean =>
   !light && !conflicts && failures < DISTRUST_AFTER && emptyClaims < DISTRUST_AFTER
 

@@ -1,4 +1,7 @@
-/** What a person's wish makes this node ask its peers for, beside what the rules ask for by themselves. */
+/**
+ * A request that this node sends to peers on behalf of the user, as opposed to one that the
+ * protocol triggers.
+ */
 import { MAX_SUBMIT_TRANSACTIONS } from '../../core/limits'
 import type { Message } from '../../core/wire'
 import { messageBytes } from '../../core/wire'
@@ -7,13 +10,17 @@ import type { NodeCore } from '../nodeCore'
 
 export interface Question<T> {
   name: RequestName
-  /** Encoded. */
+  /** The encoded request. */
   request: Uint8Array
-  /** @returns what is wanted, or null: the next peer is asked */
+  /** @returns the result extracted from the reply, or null to ask the next peer */
   use(answer: Message): T | null
 }
 
-/** Hands over the newest own transactions that no final block has yet. Gossip says nothing of who has heard it; an answer does. @returns null when nothing waits */
+/**
+ * Builds a request that submits this node's newest unfinalised transactions to a peer. Unlike
+ * gossip, a request confirms receipt.
+ * @returns null if no transaction is pending
+ */
 export function handOver(core: NodeCore): Question<true> | null {
   const transactions = core.mempool.of(core.publicKey).slice(-MAX_SUBMIT_TRANSACTIONS)
   if (transactions.length === 0) return null

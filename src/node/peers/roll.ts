@@ -1,12 +1,15 @@
 /**
- * What a node notes of every agent with every message lies in rows of plain numbers, by the agent's number on a roll: a record for each would cost a way to memory each time. Only
- * registered agents get a number. It tells nothing, so the nodes of one process may share a roll.
+ * Assigns a dense integer to each registered agent.
+ *
+ * Data that is updated on every message can then be stored in flat number arrays, which avoids a
+ * cache miss per agent record. The numbers have no meaning, so nodes in one process may share an
+ * index.
  */
 export class Roll {
-  /** By public key, hex. */
+  /** The agents' numbers, keyed by hex public key. */
   readonly numbers = new Map<string, number>()
 
-  /** Gives the next one to who has none yet. */
+  /** Returns an agent's number, assigning the next free one on first use. */
   numberOf(agent: string): number {
     let number = this.numbers.get(agent)
     if (number === undefined) this.numbers.set(agent, (number = this.numbers.size))
@@ -14,7 +17,7 @@ export class Roll {
   }
 }
 
-/** A time for each agent, ms; -Infinity for those who have none. */
+/** Stores one timestamp in milliseconds per agent. The default is -Infinity. */
 export class Times {
   readonly #times: number[] = []
 

@@ -2,14 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { Random } from '../../sim/random'
 import { RoomClock } from './roomClock'
 
-/** Somebody tells its clock in a room whose final block has this height. */
+/** Builds a clock sample with the sender's time and final height. */
 const word = (time: number, finalHeight = 1) => ({ time, finalHeight })
 const setOf = (weights: Record<string, number>) => ({
   weights: new Map(Object.entries(weights)),
   total: Object.values(weights).reduce((sum, weight) => sum + weight, 0)
 })
 
-/** Nodes with clocks that are off by so many ms tell each other their clocks, in turn. @returns the room's time of each, minus true time */
+/**
+ * Lets nodes whose clocks are off by the given milliseconds exchange samples in turn.
+ * @returns each node's room time minus the true time
+ */
 function settle(errors: Record<string, number>, weights: Record<string, number>, delay = 80): number[] {
   const names = Object.keys(errors)
   const clocks = new Map(names.map(name => [name, new RoomClock()]))
@@ -24,25 +27,25 @@ function settle(errors: Record<string, number>, weights: Record<string, number>,
   return names.map(name => clocks.get(name)!.toRoom(errors[name]!))
 }
 
-describe('the room goes by the median clock of its validators', () => {
-  it('a newcomer whose clock is ten minutes off goes by the server alone', () => {
+describe('RoomClock', () => {
+  it('follows the only validator when the local clock is ten minutes off', () => {
     const [server, visitor] = settle({ server: 0, visitor: -600_000 }, { server: 1 })
     expect(server).toBe(0)
     expect(Math.abs(visitor!)).toBeLessThan(300)
   })
 
-  it('of four, one wrong clock moves nobody, and its owner comes to the others', () => {
+  it('ignores one wrong clock among four validators and corrects the node that has it', () => {
     const room = settle({ a: 0, b: 40, c: -30, liar: 3_600_000 }, { a: 1, b: 1, c: 1, liar: 1 })
     expect(Math.max(...room) - Math.min(...room), room.join(' ')).toBeLessThan(400)
     expect(Math.abs(room[0]!)).toBeLessThan(300)
   })
 
-  it('two with equal weight come to one of both clocks, and stay there', () => {
+  it('makes two validators of equal weight converge on one of their clocks', () => {
     const [a, b] = settle({ a: 0, b: 5000 }, { a: 1, b: 1 })
     expect(Math.abs(a! - b!)).toBeLessThan(300)
   })
 
-  it('small differences are left alone, and time is told back as it came', () => {
+  it('ignores small offsets and converts between local and room time without loss', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 1 })
     clock.hear('a', word(1200), 1000)
@@ -53,7 +56,7 @@ describe('the room goes by the median clock of its validators', () => {
     expect([clock.ahead, clock.toRoom(1000), clock.toOwn(clock.toRoom(1234))]).toEqual([8000, 9000, 1234])
   })
 
-  it('an old word said again moves nobody, and who votes alone goes by its own clock', () => {
+  it('ignores a replayed sample, and uses the local clock when this node is the only validator', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 2, b: 1 })
     clock.hear('a', word(500_000), 500_100)
@@ -67,7 +70,7 @@ describe('the room goes by the median clock of its validators', () => {
     expect(clock.ahead).toBe(0)
   })
 
-  it('a word from before the newest blocks has no voice, whoever says it again', () => {
+  it('ignores a sample whose final height is too far behind', () => {
     const clock = new RoomClock()
     clock.hear('gone', word(420_000, 90), 500_000)
     clock.settle(500_000, 'b', setOf({ gone: 1, b: 1 }), 100)
@@ -77,7 +80,7 @@ describe('the room goes by the median clock of its validators', () => {
     expect(clock.ahead).toBe(-3000)
   })
 
-  it('looks at all clocks again only where one of them could change something', () => {
+  it('gives the same offset whether or not it skips unnecessary recomputation', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = new Random(seed, 1)
       const [quick, thorough] = [new RoomClock(), new RoomClock()]
@@ -90,14 +93,14 @@ describe('the room goes by the median clock of its validators', () => {
         if (random.chance(50)) votes = setOf(Object.fromEntries(names.map(name => [name, random.between(1, 3)]).slice(random.between(0, 2))))
         for (const clock of [quick, thorough]) clock.hear(teller, word(time + errors.get(teller)!), time + 50)
         quick.settle(time + 50, 'a', votes, 1)
-        // A set that it has not seen: it cannot know that all agree.
+        // A new weights map forces the clock to recompute the median.
         thorough.settle(time + 50, 'a', { ...votes, weights: new Map(votes.weights) }, 1)
         expect(quick.ahead, `seed ${seed}, step ${step}`).toBe(thorough.ahead)
       }
     }
   })
 
-  it('the room keeps its time where so few are heard that a liar could be half of them', () => {
+  it('keeps its offset when so few validators report that half of them could be Byzantine', () => {
     const clock = new RoomClock()
     const votes = setOf({ a: 1, b: 1, c: 1, liar: 1 })
     for (const member of ['a', 'c', 'liar']) clock.hear(member, word(108_000), 100_000)

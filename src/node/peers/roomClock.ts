@@ -1,65 +1,92 @@
 /**
- * The room's own time. Clocks of laptops and phones are seconds apart, now and then minutes. A node that
- * went by a wrong one would vote for worse blocks before the best one's time, and never have a turn. So
- * turns, votes and timestamps go by the median clock of the validators, each with its weight: liars
- * below a third cannot move it beyond the clocks of honest ones.
+ * Estimates the room's shared time as the weighted median of the validators' clocks.
  *
- * What others tell is their own clock and never the room's time, so nobody follows somebody who follows
- * it. The message's way here makes a clock look late by some hundredths of a second, which does not matter.
+ * Device clocks differ by seconds and sometimes by minutes. A node with a wrong clock would vote
+ * for worse-ranked blocks too early and would miss its own turns, so turns, votes and timestamps
+ * all use room time. Byzantine validators with less than a third of the weight cannot move the
+ * median outside the range of the honest clocks.
  *
- * Two things keep a liar from having more to say than that. Where only a few are heard it could be half of
- * them, so the room's time stays as it was. And the word of somebody who is gone, said again, shows a clock
- * that is as late as the word is old: blocks that have become final since tell its age.
+ * Peers report their local clock, never room time, which prevents feedback loops. Network latency
+ * makes a clock appear a few tens of milliseconds late, which is harmless.
  *
- * Time does not go back. Where most clocks were ahead and are set right, or people with right ones join a server with a wrong one, the newest final block lies minutes in the future, and the
- * next one would be due minutes later. So the chain's own time goes on from there, and the clocks catch up with it: each block takes a little longer than its interval.
+ * Two more rules limit Byzantine influence. If fewer than a quorum have reported, Byzantine nodes
+ * could be half of them, so the offset stays unchanged. A replayed message from an absent validator
+ * would look like a slow clock, so samples with an outdated final height are ignored.
+ *
+ * Time never runs backwards. If most clocks were fast and get corrected, or users with correct
+ * clocks join a server with a wrong one, the newest final block can be minutes in the future. Room
+ * time then continues from that block's timestamp, and each block takes slightly longer than its
+ * interval until the clocks catch up.
  */
 import type { Presence } from '../../core/schema'
 import type { ValidatorSet } from '../../core/state/worldState'
 import { Roll } from './roll'
 
-/** Smaller differences are left alone, ms: the way of a message may take as long. */
+/** Offsets up to this size are not corrected, because network latency could explain them. */
 const TOLERANCE_MS = 300
-/** For so long a clock is judged by the word that came quickest, ms. */
+/**
+ * How long the sample with the lowest latency is used for a clock before a slower one may replace
+ * it.
+ */
 const KEPT_MS = 15_000
-/** A clock that was not heard from for so long has no voice, ms: some presences may be lost. */
+/** A sample older than this is ignored. The limit allows for a few lost presence messages. */
 const HEARD_MS = 30_000
-/** While a node follows the chain's time, so much time without any input does not count, ms and slots: it has slept, or its clock was late and has been set right. */
+/**
+ * While following chain time, the node discounts a gap without input that exceeds these
+ * milliseconds plus these slots. Such a gap means that the device slept or its slow clock was
+ * corrected.
+ */
 const LOST_MS = 30_000
 const LOST_SLOTS = 4
-/** Final blocks that a word may be behind this node: they come seconds apart, and presence is told every other slot. */
+/**
+ * How many final blocks a sample may lag behind this node. Blocks are seconds apart, and presence
+ * is sent every second slot.
+ */
 const MAX_OLD_BLOCKS = 4
 
 /**
- * Where it stands in somebody's word: what its clock showed when it spoke last (NaN: it has no word), and its final block then. That clock minus this node's own, ms: the most of some
- * time, for what is late on its way only seems behind. When that was, by this node's own clock. And the length of a word.
+ * The layout of one agent's sample in the flat array:
+ * - CLOCK: the clock in its last message, or NaN if there is no sample.
+ * - FINAL_HEIGHT: the final height in that message.
+ * - AHEAD: its clock minus the local clock, in milliseconds. This is the recent maximum, because
+ *   latency only makes a clock appear late.
+ * - AT: the local time at which AHEAD was measured.
+ * - SAMPLE_LENGTH: the number of fields.
  */
 const [CLOCK, FINAL_HEIGHT, AHEAD, AT, WORD] = [0, 1, 2, 3, 4]
 
 export class RoomClock {
-  /** One after another, in the order of the roll. */
+  /** The samples of all agents, in the order of the agent index. */
   readonly #words: number[] = []
-  /** The present validators' time minus this node's own clock, ms. */
+  /** The validators' median time minus the local clock, in milliseconds. */
   #ahead = 0
-  /** The chain's time minus this node's own clock, ms, while it goes by that; else -Infinity. */
+  /**
+   * Chain time minus the local clock in milliseconds, or -Infinity when not following chain time.
+   */
   #chainAhead = -Infinity
-  /** The newest timestamp that the chain's time was read off. */
+  /** The newest block timestamp from which chain time was derived. */
   #readOff = -Infinity
-  /** Enough validators have been heard since the start that liars among them decide nothing. */
+  /**
+   * Whether a quorum has reported since the start, so that Byzantine nodes cannot have determined
+   * the median.
+   */
   #isSure = false
-  /** All clocks of these voters are as near to the room's time as its tolerance: whoever of them is heard, the median changes nothing. */
+  /**
+   * Set while the clocks of all these validators are within the tolerance of room time, so that the
+   * median need not be recomputed.
+   */
   #agreed: ValidatorSet['weights'] | null = null
-  /** Who spoke last. */
+  /** The sender of the last accepted sample. */
   #latest = ''
 
   constructor(readonly roll = new Roll()) {}
 
-  /** The room's time minus this node's own clock, ms. */
+  /** Room time minus the local clock, in milliseconds. */
   get ahead(): number {
     return Math.max(this.#ahead, this.#chainAhead)
   }
 
-  /** @param own this node's clock */
+  /** Converts a local time to room time. */
   toRoom(own: number): number {
     return own + this.ahead
   }
@@ -68,14 +95,18 @@ export class RoomClock {
     return room - this.ahead
   }
 
-  /** Whether the clocks have not caught up with the chain yet: then each final block is to be told (`follow`). */
+  /**
+   * Whether the chain is still ahead of the clocks. While it is, every final block must be passed
+   * to `follow`.
+   */
   get followsChain(): boolean {
     return this.#chainAhead !== -Infinity
   }
 
   /**
-   * A final block has this timestamp: it has just come, or lies in the future. To wait for less than one interval is no harm.
-   * @param own this node's clock
+   * Updates chain time from a final block that has just arrived or has a future timestamp. A lead
+   * of up to one block interval is ignored, because waiting that long is harmless.
+   * @param own the local clock
    */
   follow(timestamp: number, own: number, { slotMs, intervalMs }: { slotMs: number; intervalMs: number }): void {
     const ahead = timestamp - own
@@ -84,24 +115,29 @@ export class RoomClock {
       if (isNew) this.#chainAhead = -Infinity
       return
     }
-    // A block may lie a slot ahead (R10): by following it each time, liars could let time run.
+    // A valid block may be one slot ahead (R10). Following every such block would let Byzantine
+    // proposers speed up time.
     if (ahead > this.#chainAhead + slotMs || (isNew && ahead < this.#chainAhead)) this.#chainAhead = ahead
     this.#readOff = timestamp
   }
 
-  /** Time since the last input, by this node's clock. What the others have made final meanwhile tells how much of it has really passed (`follow`). */
+  /**
+   * Records the local time elapsed since the last input. A long gap is subtracted from chain time,
+   * and `follow` then learns the real elapsed time from newly finalised blocks.
+   */
   pass(ms: number, slotMs: number): void {
     if (ms > LOST_MS + LOST_SLOTS * slotMs) this.#chainAhead -= ms
   }
 
   /**
-   * Somebody tells its clock. Who says an old word again, in the name of somebody else, is not heard.
-   * @param own this node's clock
+   * Records the clock in an agent's presence message. Replays of older messages are ignored.
+   * @param own the local clock
    */
   hear(member: string, { time: clock, finalHeight }: Pick<Presence, 'time' | 'finalHeight'>, own: number): void {
     const words = this.#words
     const word = WORD * this.roll.numberOf(member)
-    // A clock that is set back shows less, but its owner knows more blocks by then.
+    // A clock that was set back also reports an earlier time, but unlike a replay it comes with a
+    // greater final height.
     if (clock <= words[word + CLOCK]! && finalHeight <= words[word + FINAL_HEIGHT]!) return
     const ahead = clock - own
     if (!this.#hasWord(word) || ahead >= words[word + AHEAD]! || own - words[word + AT]! > KEPT_MS) {
@@ -123,9 +159,8 @@ export class RoomClock {
   }
 
   /**
-   * Goes by those who vote now.
-   * @param set all of them, this node included if it does
-   * @param finalHeight of this node
+   * Updates the offset for the current validator set, which includes this node if it votes.
+   * @param finalHeight this node's final height
    */
   settle(own: number, self: string, { total, weights }: Pick<ValidatorSet, 'total' | 'weights'>, finalHeight: number): void {
     if (this.#agreed === weights) {
@@ -157,7 +192,10 @@ export class RoomClock {
   }
 }
 
-/** The lower one of two: all nodes come to the same clock. */
+/**
+ * Returns the weighted median. A tie selects the lower value, so that all nodes choose the same
+ * clock.
+ */
 function medianOf(voices: readonly { ahead: number; weight: number }[]): number {
   const total = voices.reduce((sum, { weight }) => sum + weight, 0)
   let weight = 0

@@ -13,7 +13,10 @@ import { finalBlockAt, serveRange } from './serveRange'
 const network = createNetwork(4)
 const LENGTH = 6
 
-/** Blocks 1 to 6 of which the last has a certificate, and a sibling of each that somebody voted for and that lost. */
+/**
+ * Builds a store with final blocks 1 to 6, a certificate for the last one, and a losing sibling at
+ * each height.
+ */
 async function diskWithSiblings() {
   const store = new MemoryStore()
   const chain: BlockEntry[] = []
@@ -34,8 +37,8 @@ async function diskWithSiblings() {
   return { store, chain, siblings }
 }
 
-describe('a disk that holds siblings of final blocks', () => {
-  it('R7: serves the final ones, whole and in a row', async () => {
+describe('serving final blocks from a store', () => {
+  it('R7: serves the complete final chain and omits its siblings', async () => {
     const { store, chain } = await diskWithSiblings()
     const reply = decodeMessage(await serveRange(store, 1, 64), ['rangeReply'])
     if (!reply.ok) throw new Error(reply.code)
@@ -43,7 +46,7 @@ describe('a disk that holds siblings of final blocks', () => {
     expect(reply.value.value.certificate).toHaveLength(1)
   })
 
-  it('R12: across a leak it serves as far as the next certificate, however far that is, and no further', async () => {
+  it('R12: extends a range across a leak to the next certificate and no further', async () => {
     const long = createNetwork(4)
     const chain: BlockEntry[] = []
     while (chain.length < 90) {
@@ -73,7 +76,7 @@ describe('a disk that holds siblings of final blocks', () => {
     expect((await served(20, 256)).at(-1)).toBe(80)
   })
 
-  it('S2: shows the final block of a height, and none where nothing proves it', async () => {
+  it('S2: returns the final block of a height only if a certificate proves it', async () => {
     const { store, chain } = await diskWithSiblings()
     for (const { height, header } of chain) expect((await finalBlockAt(store, height))?.header.stateRoot).toEqual(header.stateRoot)
     const lonely = new MemoryStore()

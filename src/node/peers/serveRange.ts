@@ -1,4 +1,7 @@
-/** Answers a peer that catches up, out of the store: final blocks from a height on, cut where a finalisation certificate proves the last of them. */
+/**
+ * Serves ranges of final blocks from the store to peers that are catching up. Each range ends at a
+ * block that has a finalisation certificate.
+ */
 import { toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { MAX_BLOCK_BYTES, MAX_RANGE_BLOCKS } from '../../core/limits'
@@ -7,24 +10,30 @@ import { messageBytes } from '../../core/wire'
 import type { MessageOf } from '../../core/wire'
 import type { NodeStore, StoredBlock, StoredCertificate } from '../ports'
 
-/** Room for blocks in one reply, below the cap of the message. */
+/** The space for blocks in one reply. It is below the size limit of the message. */
 const MAX_REPLY_BYTES = 7 * MAX_BLOCK_BYTES
 
-/** Where final blocks and their certificates are kept; the synchronous half, for a simulated disk. */
+/**
+ * A synchronous source of final blocks and certificates, which the simulator's storage can
+ * implement directly.
+ */
 export interface RangeSource {
   range(fromHeight: number, count: number): StoredBlock[]
   certificate(height: number): StoredCertificate | null
 }
 
-/** Final blocks in a row, ascending, and the certificate that makes the last of them final. */
+/**
+ * Consecutive final blocks in ascending height, with the certificate that finalises the last one.
+ */
 interface FinalRange {
   blocks: Block[]
   certificate: Certificate
 }
 
 /**
- * A disk may hold siblings of final blocks: a promise that was on its way while its height became final leaves one. So only what links down from a certified block counts.
- * @returns null when nothing from `from` on leads to a certificate
+ * Finds a range by following parent links down from a certified block. The store may also hold
+ * siblings of final blocks, left by a vote that was being written while its height was finalised.
+ * @returns null if no chain from height `from` reaches a certificate
  */
 function finalRange(source: RangeSource, from: number, count: number): FinalRange | null {
   const stored = source.range(from, count)
@@ -40,14 +49,19 @@ function finalRange(source: RangeSource, from: number, count: number): FinalRang
 }
 
 /**
- * Where an answer may end, best first: as far as the usual range goes, else at the next certificate behind it. Further ones are judged by sets that whoever asks cannot know (R12).
+ * Lists the blocks at which a reply could end, best first: from the end of the normal range
+ * downwards, and then upwards beyond it. The nearest certificate beyond the range is preferred
+ * because the requester cannot know the validator sets of later ones (R12).
  */
 function lastsOf(stored: readonly StoredBlock[]): StoredBlock[] {
   const near = stored.findIndex(({ height }) => height >= stored[0]!.height + MAX_RANGE_BLOCKS)
   return near < 0 ? stored.toReversed() : [...stored.slice(0, near).reverse(), ...stored.slice(near)]
 }
 
-/** From `last` down to height `from`, given back ascending; null when one is missing, or when they do not fit into one reply. */
+/**
+ * Returns the chain from height `from` to `last` in ascending order, or null if a block is missing
+ * or the chain does not fit into one reply.
+ */
 function linkedDown(byHash: ReadonlyMap<string, StoredBlock>, last: StoredBlock, from: number): Block[] | null {
   const blocks: Block[] = []
   let room = MAX_REPLY_BYTES
@@ -61,18 +75,21 @@ function linkedDown(byHash: ReadonlyMap<string, StoredBlock>, last: StoredBlock,
   return null
 }
 
-/** Empty when no certificate lies in the range. */
+/** Builds a range reply, which is empty if the range contains no certificate. */
 export function rangeReply(source: RangeSource, from: number, count: number): MessageOf<'rangeReply'> {
   const found = finalRange(source, from, count)
   return { kind: 'rangeReply', value: found === null ? { blocks: [], certificate: [] } : { blocks: found.blocks, certificate: [found.certificate] } }
 }
 
-/** The same out of a real store, as bytes. */
+/** Builds and encodes a range reply from an asynchronous store. */
 export async function serveRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: number, count: number): Promise<Uint8Array> {
   return messageBytes(rangeReply(await readRange(store, from, count), from, count))
 }
 
-/** The final block of this height. @returns null when it is not kept, or not proved within the next `MAX_RANGE_BLOCKS` */
+/**
+ * Returns the final block at a height, or null if it is not stored or no certificate proves it
+ * within the next `MAX_RANGE_BLOCKS` blocks.
+ */
 export async function finalBlockAt(store: Pick<NodeStore, 'range' | 'certificate'>, height: number): Promise<Block | null> {
   return finalRange(await readRange(store, height, MAX_RANGE_BLOCKS), height, MAX_RANGE_BLOCKS)?.blocks[0] ?? null
 }
@@ -85,7 +102,7 @@ async function readRange(store: Pick<NodeStore, 'range' | 'certificate'>, from: 
     const proof = await store.certificate('finalise', height)
     if (proof?.hash !== hash) continue
     certificates.set(height, proof)
-    // The first certificate is all that is needed, unless its blocks do not fit into one reply.
+    // The first certificate is enough, unless its blocks do not fit into one reply.
     if (stored.slice(0, stored.indexOf(last) + 1).reduce((sum, block) => sum + block.bytes.length + 4, 0) < MAX_REPLY_BYTES) break
   }
   return { range: () => stored, certificate: height => certificates.get(height) ?? null }

@@ -1,6 +1,9 @@
 /**
- * Drives the fetching of a state (core/sync/snapshotSync.ts) for a node that is too far behind to replay blocks, or whose peers have them no more: sends what it asks for, hands it what comes, keeps verified
- * chunks on the disk so that an interrupted sync resumes, and gives the node its new root in the end.
+ * Drives state sync (see `SnapshotSync` in core/sync) for a node that is too far behind to replay
+ * blocks, or whose peers have pruned them.
+ *
+ * It sends the sync's requests, passes replies back, and stores verified chunks so that an
+ * interrupted sync can resume. The result is a new root for the node's block tree.
  */
 import { equalBytes } from '../../core/bytes'
 import { hashBytesOf, rootEntry } from '../../core/chain/blockTree'
@@ -20,20 +23,26 @@ import { SNAPSHOT_EVERY } from '../disk/snapshots'
 import { AncestryProbes } from './ancestryProbes'
 import { historiesCanConflict } from './conflicts'
 
-/** Final blocks behind from which on a state is fetched: nodes that prune have at least so many blocks, so whoever is nearer can replay them. */
+/**
+ * The lag in final blocks at which a node switches to state sync. Pruning nodes retain at least
+ * this many blocks, so a node with a smaller lag can replay them.
+ */
 export const STATE_SYNC_FROM = 2 * SNAPSHOT_EVERY
-/** A state is worth the blocks that are dropped for it from so many final blocks behind on, where those between are gone: a single one comes by itself. */
+/**
+ * The minimum lag for state sync when peers have pruned the missing blocks. A single missing block
+ * arrives without it.
+ */
 const LEAST_BEHIND = 2
-/** After an attempt that led nowhere: so long until the next one, ms. Blocks are asked for meanwhile. */
+/** The delay after a failed attempt. The node requests blocks in the meantime. */
 const RETRY_MS = 10_000
-/** Requests that are left to the node's other questions. */
+/** The number of request slots reserved for the node's other requests. */
 const SPARED_REQUESTS = 4
 
-/** How far a sync is, for people. Times by this node's clock, ms. */
+/** The progress of a sync, for display. Times are local, in milliseconds. */
 export interface StateSyncProgress extends SyncProgress {
-  /** When the first chunk came, or could come. */
+  /** When the chunk download started, or null before that. */
   chunksSince: number | null
-  /** Of what is here, from this attempt's start on. */
+  /** The number of chunks downloaded in this attempt, excluding those already stored. */
   fetched: number
 }
 
@@ -42,13 +51,19 @@ export class StateSync {
   #chunksSince: number | null = null
   #doneBefore = 0
   #retryAt = 0
-  /** Roots whose chunks are on the disk. */
+  /** The roots of the chunks that are already stored. */
   readonly #kept = new Set<string>()
-  /** Peers that had no blocks above this node's final one: they are pruned there. */
+  /**
+   * Peers that could not supply the blocks above this node's final block, presumably because they
+   * pruned them.
+   */
   readonly #pruned = new Set<PeerId>()
   readonly probes: AncestryProbes
 
-  /** @param keepsAll an archive: it fetches blocks as long as anybody has them, however many they are, since a state leaves a gap below it */
+  /**
+   * @param isArchive true to fetch blocks for as long as any peer has them, because state sync
+   *   leaves a gap in the history
+   */
   constructor(
     readonly desk: Desk,
     readonly keepsAll = false
@@ -66,19 +81,23 @@ export class StateSync {
     return { ...progress, chunksSince: this.#chunksSince, fetched: progress.done - this.#doneBefore }
   }
 
-  /** A range of blocks that this peer should have was not there. */
+  /** Records that a peer could not supply a range that it should have. */
   noteBlocksGone(peer: PeerId): void {
     this.#pruned.add(peer)
   }
 
   /**
-   * Final blocks behind, if a state is worth fetching; 0: blocks will do. Where nobody who claims to be ahead has them any more, one such peer is enough: of a class that comes back from
-   * its break most are as far behind as this node. Whoever merely boasts has none either, so all others must have been asked, too.
+   * Returns the lag in final blocks if state sync is worthwhile, or 0 if fetching blocks is enough.
+   *
+   * If every peer that claims to be ahead has pruned the blocks, one such peer is enough to start a
+   * sync. The median would not be, because most of a class returning from a break is as far behind
+   * as this node. All peers that claim a lead must have been asked first, since a peer with a false
+   * claim has no blocks either.
    */
   #behind(): number {
     const { peers, tree } = this.desk
     const { height } = tree.final
-    // As almost always; the rest looks at all peers several times.
+    // This is the usual case, and it avoids scanning all peers several times.
     if (peers.furthest(height) < Math.min(LEAST_BEHIND, STATE_SYNC_FROM)) return 0
     const ahead = peers.aheadOf(height + LEAST_BEHIND - 1)
     if (ahead.length > 0 && ahead.every(peer => this.#pruned.has(peer))) return peers.furthest(height)
@@ -86,7 +105,10 @@ export class StateSync {
     return this.keepsAll || distance < STATE_SYNC_FROM ? 0 : distance
   }
 
-  /** Begins, if this node is far enough behind; goes on, if it has begun. @returns when to call again, this node's clock */
+  /**
+   * Starts a sync if this node is far enough behind, or advances the current one.
+   * @returns the local time at which to call again
+   */
   pursue(now: number): number {
     const source = this.#sync?.source ?? null
     if (source !== null && this.desk.peers.conflictsWith(source)) this.#end(0)
@@ -106,7 +128,10 @@ export class StateSync {
     return sync.wakeAt(now)
   }
 
-  /** Every history descends from genesis. */
+  /**
+   * Whether a snapshot needs an ancestry check. A node at genesis needs none, because every history
+   * descends from genesis.
+   */
   get #checksAncestry(): boolean {
     return this.desk.tree.final.height > 0 && historiesCanConflict(this.desk.genesis)
   }
@@ -142,7 +167,7 @@ export class StateSync {
       this.desk.event({ kind: 'state-sync', step: 'given-up', height: this.desk.tree.final.height, detail: 'no peer has a snapshot that can be checked' })
   }
 
-  // ------------------------------------------------------------------------------------------------------------------- answers
+  // ------------------------------------------------------------------------------ Handling replies
 
   failed(id: number, from: PeerId, now: number): void {
     const sync = this.#sync
@@ -161,7 +186,8 @@ export class StateSync {
         : kind === 'stateHeaderReply'
           ? sync.takeStateHeader(id, value.headers[0] ?? null)
           : sync.takeChunks(id, value.chunks)
-    // An honest peer on another history has other validator sets.
+    // An honest peer on a conflicting history has different validator sets, so that alone is not
+    // penalised.
     if (reason !== null && !(reason === DIFFERENT_SET && this.#checksAncestry)) {
       this.desk.penalise(from, reason)
       this.desk.event({ kind: 'state-sync', step: 'refused', height: this.desk.tree.final.height, detail: `${from.slice(-8)}: ${reason}` })
@@ -177,14 +203,20 @@ export class StateSync {
     this.desk.effect({ type: 'findChunks', roots: sync.missing() })
   }
 
-  /** @param last no more will come from the disk */
+  /**
+   * Accepts chunks that were read back from the store.
+   * @param last true if no more stored chunks will follow
+   */
   takeStored(chunks: readonly StoredChunk[], last: boolean): void {
     for (const { root } of chunks) this.#kept.add(root)
     this.#sync?.takeStored(chunks, last)
     if (this.#sync !== null) this.#doneBefore = Math.max(this.#doneBefore, this.#sync.progress.done)
   }
 
-  /** An own snapshot has gone to the disk meanwhile; what it does not name may have been collected. */
+  /**
+   * Call this after the node stores a snapshot of its own, because the store may then have deleted
+   * the chunks that the snapshot does not reference.
+   */
   forgetKept(): void {
     this.#kept.clear()
   }
@@ -193,7 +225,11 @@ export class StateSync {
     for (const root of roots) this.#kept.add(root)
   }
 
-  /** The state that has been fetched, once; null while it is not complete, or when this node has come further by itself meanwhile. */
+  /**
+   * Returns the downloaded state, once. Returns null while the sync or its ancestry check is
+   * incomplete, if the state conflicts with this node's history, or if the node has caught up in
+   * the meantime.
+   */
   takeOutcome(): { entry: BlockEntry; outcome: SyncOutcome; kept: ReadonlySet<string> } | null {
     const sync = this.#sync
     if (sync?.phase !== 'complete') return null
@@ -222,13 +258,16 @@ export class StateSync {
   }
 }
 
-/** Whether a later state records another block at the height of `final`, as far as it still can. */
+/**
+ * Returns whether a later state records a different block at the height of `final`. It returns
+ * false if the state no longer has a record for that height.
+ */
 function contradicts(later: WorldState, final: BlockEntry): boolean {
   const record = later.blockRecord(final.height)
   return record !== null && !equalBytes(record.hash, final.hashBytes)
 }
 
-/** What this node has executed itself is what it trusts. */
+/** Uses a block that this node has executed itself as the trusted starting point. */
 function trustedOf({ height, hash, header, state }: BlockEntry): TrustedState {
   return { height, hash: hashBytesOf(hash), stateRoot: header.stateRoot, timestamp: header.timestamp, sets: state!.sets }
 }

@@ -17,7 +17,11 @@ const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: crea
 const SHORT_MS = 9000
 const LONG_MS = 21_000
 
-/** A network whose second member is its authority. @param apart from the third second on other blocks are made than where nobody says anything */
+/**
+ * Runs a network whose second member is the authority.
+ * @param diverges true to submit an extra transaction after three seconds, so that all later blocks
+ *   differ
+ */
 function room(ms: number, apart = false): NodeTable {
   const table = new NodeTable({
     verify: check => verifier.verify(check),
@@ -30,14 +34,14 @@ function room(ms: number, apart = false): NodeTable {
   return table
 }
 
-/** What node 0 of one room finds when its authority answers out of another one. */
+/** Returns what node 0 of one room detects when its authority answers from another room. */
 async function findings(here: NodeTable, there: NodeTable): Promise<string[]> {
   const { found, whereabouts } = await compare(here, there, 0)
   expect(whereabouts.parted).toBe(found[0] ?? null)
   return found
 }
 
-/** Lets a node of one room look at its peer, which answers from another room. */
+/** Lets a node of one room compare chains with its peer, which answers from another room. */
 async function compare(here: NodeTable, there: NodeTable, node: number) {
   const found: string[] = []
   const { final } = there.cores[1]!.tree
@@ -60,13 +64,13 @@ async function compare(here: NodeTable, there: NodeTable, node: number) {
   return { found, whereabouts }
 }
 
-describe('the authority, whose peer', () => {
+describe('DivergenceMonitor on the authority', () => {
   it.each([
     ['is behind on the same chain', 6000, false, 0],
     ['is ahead on the same chain', LONG_MS, false, 0],
     ['is behind on another chain', 7000, true, 1],
     ['is ahead on another chain', LONG_MS, true, 1]
-  ])('%s', async (_where, ms, apart, conflictingPeers) => {
+  ])('reports only real conflicts when a peer %s', async (_where, ms, apart, conflictingPeers) => {
     const { found, whereabouts } = await compare(room(SHORT_MS), room(ms, apart), 1)
     for (const now of [5000, 10_000]) whereabouts.follow(now)
     expect(whereabouts).toMatchObject({ parted: null, conflictingPeers })
@@ -74,17 +78,17 @@ describe('the authority, whose peer', () => {
   })
 })
 
-describe('a node whose room’s authority', () => {
+describe('DivergenceMonitor on an ordinary node', () => {
   it.each([
     ['as far on the same chain', SHORT_MS, false, []],
     ['behind on the same chain', 6000, false, []],
     ['ahead on the same chain', LONG_MS, false, []],
     ['behind on another chain', 7000, true, ['chain']],
     ['ahead on another chain', LONG_MS, true, ['chain']]
-  ])('is %s', async (_where, ms, apart, found) => expect(await findings(room(SHORT_MS), room(ms, apart))).toEqual(found))
+  ])('reports only real divergence when the authority is %s', async (_where, ms, apart, found) => expect(await findings(room(SHORT_MS), room(ms, apart))).toEqual(found))
 })
 
-it('a block by which the room takes rules that are not known here is enough to say that this program is too old', () => {
+it('reports that this version is outdated as soon as a block upgrades the room to unknown rules', () => {
   const network = createNetwork(1, { schemaVersion: RULES_VERSION, authority: signerAt(0).publicKey })
   const { networkId, rules, signers, tree } = network
   const payload = encode(UpgradePayload, { version: RULES_VERSION + 1 })
@@ -99,7 +103,7 @@ it('a block by which the room takes rules that are not known here is enough to s
   )
   whereabouts.follow(0)
   expect(found).toEqual([])
-  // As a program makes it that knows them.
+  // Build the block as a newer version that supports those rules would.
   const newer = { check: () => null, apply: applyTransaction }
   const block = addBlock(tree, makeBlock({ ...network, rules: { ...rules, transactions: newer } }, tree.final, { transactions: [upgrade] }))
   expect(tree.stateOf(block)).toBeNull()

@@ -1,6 +1,11 @@
 /**
- * Whether the room has gone on without this node. Its final chain is held against that of the room's authority: whoever was cut off, or comes with an old disk, may hold other blocks for final than the
- * authority has anchored (docs/PROTOCOL.md, "Without a quorum"). Or the room has taken rules that this program does not know. People are told of it; no rule reads it.
+ * Detects that the room has continued without this node, so that the user can be warned. No
+ * consensus rule depends on the result.
+ *
+ * The monitor compares this node's final chain with those of the room's authority and other peers.
+ * A node that was partitioned, or that starts from an old database, may have finalised blocks that
+ * conflict with the authority's recovery checkpoint (see "Without a quorum" in docs/PROTOCOL.md).
+ * The monitor also detects that the room has adopted rules that this version does not support.
  */
 import { toHex } from '../../core/bytes'
 import { MAX_RANGE_BLOCKS } from '../../core/limits'
@@ -17,40 +22,44 @@ import type { NodeStore, PeerId } from '../ports'
 import { historiesCanConflict } from './conflicts'
 import { finalBlockAt } from './serveRange'
 
-/** Between two looks at the authority's chain while it stays linked, ms. */
+/** The interval between comparisons with the authority's chain while it stays connected. */
 const LOOK_MS = 15_000
-/** Between two comparisons with other peers, which take turns, ms. */
+/** The interval between comparisons with other peers, which are checked in turn. */
 const SURVEY_MS = 3000
-/** A peer is compared again after this long, ms. */
+/** The minimum time before the same peer is compared again. */
 const RESURVEY_MS = 30_000
 
 type Ask = (to: PeerId, name: RequestName, bytes: Uint8Array) => Promise<{ ok: true; value: Message } | { ok: false }>
 
 export class Whereabouts {
   parted: Status['parted'] = null
-  /** The authority's node, as it was linked at the last look. */
+  /** The authority's peer id at the last check. */
   #seen: PeerId | null = null
   #lookAt = 0
-  /** The last comparison with each linked peer. */
+  /** The result of the last comparison with each connected peer. */
   #surveyed = new Map<PeerId, { at: number; conflicts: boolean }>()
   #surveyAt = 0
-  /** `peer` was reported, and conflicting peers have been linked ever since. */
+  /**
+   * Whether a peer conflict has been reported and conflicting peers have been connected ever since.
+   */
   #isReported = false
 
   constructor(
     readonly core: NodeCore,
     readonly store: Pick<NodeStore, 'range' | 'certificate'>,
     readonly ask: Ask,
-    /** Called once for `parted`, and with `peer` when the first conflicting peer appears. */
+    /**
+     * Called once when `parted` is set, and with 'peer' when the first conflicting peer appears.
+     */
     readonly onFound: (found: 'chain' | 'rules' | 'peer') => void
   ) {}
 
-  /** Linked peers that report a final history that conflicts with this node's. */
+  /** The number of connected peers whose final history conflicts with this node's. */
   get conflictingPeers(): number {
     return this.core.peers.all().filter(({ peer, conflicts }) => conflicts || this.#surveyed.get(peer)?.conflicts === true).length
   }
 
-  /** Cheap: it may be called all the time. */
+  /** Runs any comparisons that are due. It is cheap enough to call frequently. */
   follow(now: number): void {
     const { core } = this
     if (this.parted !== null) return
@@ -68,7 +77,9 @@ export class Whereabouts {
     void this.#look(peer)
   }
 
-  /** Compares the full peer that has waited longest, other than the authority. */
+  /**
+   * Compares chains with the full peer that was checked least recently, excluding the authority.
+   */
   #survey(now: number, authority: PeerId | null): void {
     if (now < this.#surveyAt) return
     this.#surveyAt = now + SURVEY_MS
@@ -87,7 +98,10 @@ export class Whereabouts {
     )
   }
 
-  /** The authority has anchored a block that cannot be final here: it needs no second look. */
+  /**
+   * Reports divergence immediately, because the authority's recovery checkpoint names a block that
+   * this node cannot finalise.
+   */
   refused(): void {
     if (this.parted === null) this.#find('chain')
   }
@@ -101,7 +115,10 @@ export class Whereabouts {
     this.onFound(parted)
   }
 
-  /** Does this peer hold another block for final at a height where there is a final one here? */
+  /**
+   * Returns whether a peer has finalised a different block at a height that is also final on this
+   * node.
+   */
   async #contradicts(peer: PeerId): Promise<boolean> {
     const { networkId, publicKey, tree } = this.core
     const { height, hash, hashBytes } = tree.final
@@ -113,7 +130,8 @@ export class Whereabouts {
       const own = there.finalHeight === height ? hash : await this.#finalAt(there.finalHeight)
       return own !== null && own !== toHex(there.finalHash)
     }
-    // Alone if it has a certificate of its own, else with those up to the next that has one.
+    // Request the single block first, which works if it has its own certificate. Otherwise request
+    // a range that reaches the next certificate.
     for (const count of [1, MAX_RANGE_BLOCKS]) {
       const range = await this.ask(peer, 'rangeRequest', encodeMessage('rangeRequest', { from: height, count }))
       const first = range.ok && range.value.kind === 'rangeReply' ? range.value.value.blocks[0] : undefined
@@ -130,7 +148,10 @@ export class Whereabouts {
   }
 }
 
-/** The authority lets the room take its next rules by a block, and every state after that names them. */
+/**
+ * Returns whether the room has adopted newer rules. The authority upgrades the rules in a block,
+ * and every later state records the new version.
+ */
 function hasNewerRules({ tree }: NodeCore): boolean {
   const { final } = tree
   if (final.state!.rulesVersion > RULES_VERSION) return true

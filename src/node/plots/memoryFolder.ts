@@ -1,8 +1,8 @@
-/** Plots in memory: for tests, and for tabs whose browser keeps nothing. */
+/** An in-memory plot folder, for tests and for browsers without persistent storage. */
 import { PlotError } from './plotDisk'
 import type { PlotDisk, PlotFolder } from './plotDisk'
 
-/** Grows by doubling, so that a plot is not copied for each of its parts. */
+/** A file whose buffer grows by doubling, so that a plot is not copied for every part written. */
 class MemoryFile {
   bytes = new Uint8Array(0)
   length = 0
@@ -23,7 +23,7 @@ export class MemoryFolder implements PlotFolder {
   readonly place = 'memory'
   readonly files = new Map<string, MemoryFile>()
 
-  /** @param limit bytes of all plots together */
+  /** @param limit the maximum total size of all files, in bytes */
   constructor(public limit = Infinity) {}
 
   async names(): Promise<string[]> {

@@ -17,7 +17,7 @@ import { Miner } from './miner'
 import { PlotService } from './plotService'
 
 const founder = signerAt(0)
-/** Threads of their own: here one after another. */
+/** A fake helper thread that does its work on the calling thread. */
 const another = () => ({
   thread: { pages: async (...wanted) => plotPages(...wanted), look: async (...wanted) => lookFast(...wanted) },
   end: () => undefined
@@ -33,7 +33,10 @@ const on = (folder, card = async () => null) => ({
 const breathe = () => new Promise(resolve => setImmediate(resolve))
 const MATURITY = 3
 
-/** A network of one, whose disk keeps every promise. Its miner works in real time, so the network waits for it after each step. */
+/**
+ * Starts a single-node network whose store writes always succeed. The miner runs in real time, so
+ * the test yields to it after each step.
+ */
 async function mining(folder, heights, times = {}) {
   const { value: config } = configWith(spacetime, 0, { maturity: MATURITY })
   const genesis = createGenesis({
@@ -87,8 +90,8 @@ const whole = async thread => {
   while ((await thread.plots()).some(({ state }) => state !== 'whole')) await breathe()
 }
 
-describe('a miner', () => {
-  it('S031, S036, S037: registers its plot when it is whole, and makes blocks with it when it is old enough', async () => {
+describe('Miner', () => {
+  it('registers a completed plot and produces blocks with it once it has matured', async () => {
     const { core, miner, thread, run, said } = await mining(new MemoryFolder(), 2)
     expect(await miner.wish({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
       ok: true,
@@ -103,23 +106,24 @@ describe('a miner', () => {
     expect(number).toBeGreaterThan(0)
     await run(registeredAt + MATURITY + 6)
     const used = Array.from({ length: 6 }, (_, i) => claimIn(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot)
-    // It holds 128 times as much as the plot that comes by itself.
+    // The plot is 128 times as large as the automatic plot.
     expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
     expect((await miner.wish(null)).value).toMatchObject({ place: 'memory', share: 1 })
     expect(view.expectedWaitMs).not.toBeNull()
     const { best } = (await miner.wish(null)).value
     expect(best.length).toBeGreaterThan(3)
-    // 4,096 leaves are asked for each time.
+    // Each challenge scans 4,096 leaves.
     expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
     expect((await miner.wish(null)).value.missing).toEqual([])
-    // S091: what it has done is counted and told.
+    // The plot's reads and wins are counted and summarised.
     const [{ reads, wins, rank, record }] = (await miner.wish(null)).value.plots
     const won = Array.from({ length: core.tree.final.height }, (_, i) => claimIn(core.tree.at(i + 1)[0].header.claim)?.plot)
     expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
     expect(reads).toBeGreaterThan(MATURITY)
     expect(record).toMatch(new RegExp(`^Read ${reads} times since the start at \\d+ MB a second, ${wins} blocks made with it\\.$`))
     expect((await miner.wish(null)).value.plots[0]).toMatchObject({ leftMs: null, answerMs: expect.any(Number), computeMs: expect.any(Number) })
-    // The room still counts it; a plot of that size is the same one again, and one of another size has a seed of its own.
+    // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
+    // a different size gets a new seed.
     await miner.wish({ kind: 'remove', plot: view.plots[0].name })
     expect((await miner.wish(null)).value).toMatchObject({ plots: [], missing: [32_768] })
     await miner.wish({ kind: 'make', bytes: 1 << 21 })
@@ -131,8 +135,8 @@ describe('a miner', () => {
     ])
   })
 
-  it('S039: finds a proof for a later window, where the first one has none', { tags: 'slow' }, async () => {
-    // Windows of one slot: more than every third has no proof.
+  it('finds a proof in a later window when the first window has none', { tags: 'slow' }, async () => {
+    // With one-slot windows, more than a third of the windows have no proof.
     const { core, miner, thread, run } = await mining(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
     await miner.wish({ kind: 'make', bytes: 1 << 20 })
     await whole(thread)
@@ -144,7 +148,7 @@ describe('a miner', () => {
     expect(Math.max(...windows)).toBeGreaterThan(0)
   })
 
-  it('S074: works with what it is given: a chain, a clock, a way to the room, and a thread for its plots', async () => {
+  it('depends only on its injected host and plot thread', async () => {
     const { core, thread, miner, run } = await mining(new MemoryFolder(), 0)
     await thread.make(plotSeedAt(1), 64)
     await whole(thread)
@@ -178,7 +182,7 @@ describe('a miner', () => {
     expect(found).toEqual(asked.map(({ challenge }) => [challenge, answer]))
   })
 
-  it('makes plots on as many processors as somebody gives, and on no more than there are', { tags: 'slow' }, async () => {
+  it('plots with the configured number of threads, and rejects a count that is invalid or exceeds the cores', { tags: 'slow' }, async () => {
     const { miner, thread } = await mining(new MemoryFolder(), 0)
     expect((await miner.wish({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
     await miner.wish({ kind: 'make', bytes: 1 << 20 })
@@ -188,7 +192,7 @@ describe('a miner', () => {
     for (const count of [0, 3, 1.5]) expect(await miner.wish({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
   })
 
-  it('refuses what is no plot, more plots than a room knows, and more than the disk has room for, with the limit', async () => {
+  it('rejects an invalid size, too many plots or too little disk space, and states the limit', async () => {
     const { miner } = await mining(new MemoryFolder(3 << 20), 0)
     for (const bytes of [0, 1000, NaN, Infinity]) expect(await miner.wish({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
     expect(await miner.wish({ kind: 'make', bytes: 16 << 26 })).toMatchObject({ ok: false, message: expect.stringContaining('there is a place for 15 more') })
@@ -199,7 +203,7 @@ describe('a miner', () => {
     expect((await miner.wish(null)).value.plots).toEqual([])
   })
 
-  it('keeps more than the largest plot as several of that size', async () => {
+  it('splits a request above the size limit into several plots of the maximum size', async () => {
     const { miner, core } = await mining(new MemoryFolder(), 0)
     const { value } = await miner.wish({ kind: 'make', bytes: 3 << 26 })
     await miner.wish({ kind: 'pause' })
@@ -210,7 +214,7 @@ describe('a miner', () => {
   })
 })
 
-describe('its thread', () => {
+describe('PlotService', () => {
   const owner = founder.publicKey
   const opened = async folder => {
     const thread = new PlotService(on(folder))
@@ -218,7 +222,7 @@ describe('its thread', () => {
     return thread
   }
 
-  it('S020, S021: finds its plots again, goes on with one that was interrupted, and leaves foreign files alone', async () => {
+  it('finds existing plots on opening, resumes an interrupted plot and ignores unrelated files', async () => {
     const folder = new MemoryFolder()
     const first = await opened(folder)
     await first.make(plotSeedAt(1), 1 << 14)
@@ -237,7 +241,7 @@ describe('its thread', () => {
     expect([...folder.files.keys()]).toEqual([(await again.plots())[0].name, 'letter.txt'])
   })
 
-  it('takes a graphics card where there is one, and the processor where it fails', { tags: 'slow' }, async () => {
+  it('plots on the GPU if there is one, and falls back to the CPU if the GPU fails', { tags: 'slow' }, async () => {
     for (const card of [async (...wanted) => plotPages(...wanted), async () => Promise.reject(new Error('The device is lost.'))]) {
       const thread = new PlotService(on(new MemoryFolder(), async () => card))
       await thread.open(owner)
@@ -247,7 +251,7 @@ describe('its thread', () => {
     }
   })
 
-  it('says that the disk is full, and goes on when somebody tries again', async () => {
+  it('reports a full disk and resumes plotting on retry', async () => {
     const folder = new MemoryFolder(200_000)
     const thread = await opened(folder)
     await thread.make(plotSeedAt(1), 1 << 13)
@@ -258,14 +262,14 @@ describe('its thread', () => {
     await whole(thread)
   })
 
-  it('leaves nothing behind where there is no room for the beginning', async () => {
+  it('leaves no file behind when even the header does not fit', async () => {
     const folder = new MemoryFolder(100)
     const thread = await opened(folder)
     await expect(thread.make(plotSeedAt(1), 1 << 13)).rejects.toThrow('There is no room')
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
-  it('S034, S043, S070, S071: many leaves are looked through by as many threads as somebody gives, and the answer is the same', async () => {
+  it('scans large plots with the configured number of threads and finds the same answer', async () => {
     const answers = []
     const [busy, most] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
@@ -293,12 +297,13 @@ describe('its thread', () => {
   })
 
   it.each([
-    // What it does, what is found out about it, and whether it is asked for the answer.
+    // Columns: description, GPU scanner, its time in ms, the expected speed-up, and whether it is
+    // used for the answer.
     ['finds the same in less time', (look, wanted) => look(...wanted), 1, 5, true],
     ['is slower', (look, wanted) => look(...wanted), 10, 0.5, false],
     ['overlooks the best', (look, wanted) => ({ ...look(...wanted), best: null }), 1, 0, false],
     ['is lost', () => Promise.reject(new Error('The device is lost.')), 1, 0, false]
-  ])('S089: a graphics card that %s', async (_, look, ms, times, isAsked) => {
+  ])('uses the GPU only if it is faster and correct: the GPU %s', async (_, look, ms, times, isAsked) => {
     let now = 0
     let asked = 0
     const card = async (...wanted) => ((now += ms), asked++, look(lookFast, wanted))
@@ -306,7 +311,7 @@ describe('its thread', () => {
     await thread.open(owner)
     await thread.make(plotSeedAt(1), 1 << 13)
     await whole(thread)
-    // The processor is tried first; it takes 5 ms.
+    // The CPU is benchmarked first and takes 5 ms.
     thread.platform.now = () => (now += asked === 0 ? 5 : 0)
     const [{ root }] = await thread.plots()
     const ask = () => thread.answer([{ challenge: owner, difficulty: 256 * 99, sampling: { kind: 'full' } }], [root])
@@ -321,7 +326,7 @@ describe('its thread', () => {
     expect(before > 2).toBe(isAsked)
   })
 
-  it('S039, S065, S066, S083: one plot that cannot be read stops no other', async () => {
+  it('answers from the remaining plots when one plot cannot be read', async () => {
     const folder = new MemoryFolder()
     const thread = await opened(folder)
     for (const number of [1, 2]) await thread.make(plotSeedAt(number), 1 << 13)
@@ -344,7 +349,7 @@ describe('its thread', () => {
     expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([null, 'The disk refuses: Error: Bad sector.'])
   })
 
-  it('S047: says how long a plot will take', async () => {
+  it('estimates the remaining plotting time', async () => {
     const thread = await opened(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 15)
     while ((await thread.plots())[0].leftMs === null) await breathe()
@@ -353,7 +358,7 @@ describe('its thread', () => {
     await thread.pause()
   })
 
-  it('S064: an answer that takes too long is given up', async () => {
+  it('abandons an answer that exceeds its timeout', async () => {
     const thread = await opened(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 13)
     await whole(thread)
@@ -361,7 +366,7 @@ describe('its thread', () => {
     expect(await thread.answer([{ challenge: owner, difficulty: 0, sampling: { kind: 'full' } }], [root], -1)).toEqual([null])
   })
 
-  it('S040, S073: gives up a question for a newer one', async () => {
+  it('abandons a challenge when a newer one arrives', async () => {
     const thread = await opened(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 13)
     await whole(thread)

@@ -1,6 +1,7 @@
 /**
- * Keeps a node's plots at work: asks their thread about each challenge as soon as it is known, two blocks ahead, hands the answers to the rules, and registers plots that are whole.
- * The node never waits for it.
+ * Mines with a node's plots. It sends each challenge to the plot thread as soon as the challenge is
+ * known, two blocks ahead, passes the answers to the node and registers completed plots. The node
+ * never waits for the miner.
  */
 import { equalBytes, fromHex, hexOf, toHex } from '../../core/bytes'
 import { decodeChecked } from '../../core/codec'
@@ -28,25 +29,34 @@ import { worthOf } from './worth'
 import { PAGE_FUNCTION } from '../../core/space'
 import { challengeOf } from '../../core/pages/question'
 
-/** Between two attempts to register a plot, heights: the first may wait in a block that is not final yet. */
+/**
+ * The number of heights between attempts to register a plot. An earlier attempt may be in a block
+ * that is not final yet.
+ */
 const PATIENCE_HEIGHTS = 8
 
 const sizesUpTo = (most: number): number[] => Array.from({ length: 32 - Math.clz32(most / PLOT_BYTES.least) }, (_, power) => PLOT_BYTES.least * 2 ** power)
 const inMiB = (bytes: number): number => Math.floor(bytes / PLOT_BYTES.least)
-/** Heights whose best answers are shown: what fits a line on a phone. */
+/**
+ * The number of heights whose best answers are shown, which is as many as fit on one line on a
+ * phone.
+ */
 const KEPT_BEST = 32
-/** Of a turn for reading, so that what was found is there before the next question is asked. */
+/**
+ * The fraction of a block interval spent reading plots, so that the answer is ready before the next
+ * challenge.
+ */
 const READING_PART = 0.8
-/** Before the first challenge. */
+/** The counters before the first challenge. */
 const NOTHING = { challenges: 0, answers: 0, late: 0 }
 
 export interface MinerHost {
   readonly core: NodeCore
-  /** The room's time, ms. */
+  /** Returns the room's time in ms. */
   now(): number
   submit(intent: Intent): Promise<Result<{ id: string }>>
   found(challenge: Uint8Array, answer: OutsideAnswer): void
-  /** For whoever watches the node's numbers. */
+  /** Increments one of the node's metrics. */
   count(what: keyof typeof NOTHING): void
   say(text: string): void
 }
@@ -59,13 +69,19 @@ export class Miner {
 
   #place: SpaceView['place'] = 'memory'
   #threads: number
-  /** The most that somebody gives to an answer; a turn is mostly shorter. */
+  /**
+   * The user's time limit for an answer. The limit derived from the block interval is usually
+   * shorter.
+   */
   #answerMs = 60_000
   #scan: ScanName = 'whole'
   #cardTimes: number | null = null
-  /** Of the newest heights, by height: how many leaves there are for one that answers as well. */
+  /** The best answer at each recent height, as N where one leaf in N scores that well. */
   readonly #best = new Map<number, number>()
-  /** Final blocks that were made with a plot, by its root, and up to where they have been counted. */
+  /**
+   * The number of final blocks produced with each plot, by plot root. `#countedTo` is the last
+   * height counted.
+   */
   readonly #wins = new Map<string, number>()
   #countedTo: number | null = null
 
@@ -73,10 +89,10 @@ export class Miner {
     readonly host: MinerHost,
     readonly thread: PlotThread,
     readonly cores: number,
-    /** The largest plot that its disk is for, bytes. */
+    /** The largest plot size that the storage supports, in bytes. */
     readonly most: number = PLOT_BYTES.most
   ) {
-    // The others are for the room and the person.
+    // Leave half of the cores for the node and the user.
     this.#threads = Math.max(1, Math.floor(cores / 2))
   }
 
@@ -96,27 +112,33 @@ export class Miner {
     return this.host.core.head().state
   }
 
-  /** Own plots on the chain that have a file here, by root. */
+  /** Returns this agent's registered plots that have a local file, by root. */
   #registered(state: WorldState): Map<string, Plot> {
     const files = new Set(this.#kept.map(({ root }) => root))
     const own = state.plots().filter(({ owner, root }) => equalBytes(owner, this.host.core.publicKey) && files.has(toHex(root)))
     return new Map(own.map(plot => [toHex(plot.root), plot]))
   }
 
-  /** The small plot that comes by itself is in memory. */
+  /**
+   * Returns the leaf counts of registered plots that have no local file. The small automatic plot
+   * is excluded, because it lives in memory.
+   */
   #missing(state: WorldState | null): number[] {
     const files = new Set(this.#kept.map(({ root }) => root))
     const own = (state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, this.host.core.publicKey))
     return own.filter(({ leaves, root }) => leaves > AUTO_PLOT_LEAVES && !files.has(toHex(root))).map(({ leaves }) => leaves)
   }
 
-  /** Call after each input: a new block is a new question. */
+  /**
+   * Sends any new challenge to the plot thread. Call this after every input, since each new block
+   * brings a new challenge.
+   */
   follow(): void {
     const state = this.#state
     if (state === null || this.#kept.length === 0) return
     const { config, chain, height } = state
     const family = this.host.core.rules.familyOf(state)
-    // A slot before a window begins its question is asked.
+    // A window's challenge is sent one slot before the window opens.
     const waited = this.host.now() + config.slotMs - family.dueAt(state)
     const window = Math.max(0, Math.floor(waited / (windowSlots(config) * config.slotMs)))
     const key = `${hexOf(chain.seed)}/${window}`
@@ -126,7 +148,8 @@ export class Miner {
     if (this.#kept.some(({ state }) => state !== 'whole')) void this.#look()
     else this.#register()
     if (!spaceCounts(this.host.core)) return
-    // The next block is already being made, and this one's seed asks for the one after it. What is shown of the space answers that question, too.
+    // The next block is already due, and the head's beacon determines the challenge for the block
+    // after it. Shares answer that later challenge too.
     const sampling = samplingOf(this.#scan, state)
     const next = { challenge: challengeOf(chain.previousSeed, height + 1, window), difficulty: 0, sampling }
     const after = { challenge: challengeOf(chain.seed, height + 2, 0), difficulty: state.knowsShares ? ledgerOf(state).difficulty : 0, sampling }
@@ -151,7 +174,7 @@ export class Miner {
     this.#countedTo = height
   }
 
-  /** @param height of the block to be made */
+  /** @param height the height of the block to be proposed */
   async #ask(questions: readonly PlotQuestion[], height: number, roots: readonly string[], patienceMs: number): Promise<void> {
     if (roots.length === 0) return
     this.#count('challenges')
@@ -174,7 +197,10 @@ export class Miner {
     this.host.count(what)
   }
 
-  /** A plot that is whole goes onto the chain; one that has been forgotten there does so again. */
+  /**
+   * Registers the next completed plot that the chain does not list, including one whose
+   * registration has lapsed.
+   */
   #register(): void {
     const state = this.#state
     const { core } = this.host
@@ -194,7 +220,7 @@ export class Miner {
   // ----------------------------------------------------------------------------------- for people
 
   async wish(wish: SpaceWish | null): Promise<ApiResult<SpaceView>> {
-    // What the disk refuses comes as a sentence.
+    // Storage errors already carry a message for the user.
     const failure =
       wish === null
         ? null
@@ -241,12 +267,15 @@ export class Miner {
     }
   }
 
-  /** The room has a say, too. */
+  /** The largest allowed plot size, which also depends on the room's rules. */
   get #most(): number {
     return this.#state?.knowsShares === true ? this.most : Math.min(this.most, PLOT_BYTES.most)
   }
 
-  /** More than the largest plot is kept as several of that size. */
+  /**
+   * Creates plots for `bytes` of space. A request above the size limit is split into several plots
+   * of the maximum size.
+   */
   async #make(bytes: number): Promise<ApiFailure | null> {
     const most = this.#most
     if (!(bytes >= PLOT_BYTES.least && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot has 1 MiB or more.' }
@@ -274,14 +303,18 @@ export class Miner {
     return null
   }
 
-  /** That of a plot of this size whose file is missing, so that the room counts it again; else one of its own: a room takes each seed of an agent once. */
+  /**
+   * Chooses the seed for a new plot. If a registered plot of this size has lost its file, its seed
+   * is reused so that the registration counts again. Otherwise the seed is unused, because a room
+   * accepts each of an agent's seeds only once.
+   */
   #seedFor(leaves: number): Uint8Array {
     const files = new Set(this.#kept.map(({ seed }) => seed))
     const own = (this.#state?.plots() ?? []).filter(({ owner }) => equalBytes(owner, this.host.core.publicKey))
     const missing = own.find(plot => plot.leaves === leaves && !files.has(toHex(plot.seed)))
     if (missing !== undefined) return missing.seed
     const taken = new Set([...files, ...own.map(({ seed }) => toHex(seed))])
-    // The first one belongs to the small plot that comes by itself.
+    // Seed 0 belongs to the small automatic plot.
     let number = 1
     while (taken.has(toHex(plotSeedAt(number)))) number++
     return plotSeedAt(number)
@@ -318,7 +351,7 @@ export class Miner {
   }
 }
 
-/** Of an agent that has no plots on a disk. */
+/** Returns the view for an agent that has no plot files. */
 export const withoutPlots = (core: NodeCore): SpaceView => ({
   place: 'disk',
   plots: [],

@@ -1,29 +1,38 @@
-/** Where plots are kept: private files of a tab, a folder of a server. Both live in the thread of the miner. */
+/**
+ * Defines the storage interface for plots, which is backed by a tab's private files or a server's
+ * folder. Both backends run in the plot thread.
+ */
 import { toHex } from '../../core/bytes'
 
-/** Leaves begin at a multiple of this, and are written in such pieces: where a disk has blocks, each of them is written as a whole. */
+/**
+ * Leaves start at a multiple of this size and are written in chunks of this size, so that every
+ * disk block is written whole.
+ */
 export const ALIGNED_BYTES = 32 * 1024
 
 export interface PlotDisk {
   size(): Promise<number>
-  /** As many bytes as there are; fewer than asked for behind the end. */
+  /** Returns fewer than `length` bytes if the range extends past the end of the file. */
   read(at: number, length: number): Promise<Uint8Array>
-  /** @throws PlotError `storage-full`, and what was whole stays so */
+  /** @throws PlotError `storage-full`, in which case completed parts remain intact */
   write(at: number, bytes: Uint8Array): Promise<void>
-  /** What was written is there after a power cut. */
+  /** Makes all previous writes survive a power failure. */
   flush(): Promise<void>
   close(): Promise<void>
 }
 
 export interface PlotFolder {
-  /** `memory`: gone with the tab. */
+  /** Where the files live. Files in `memory` are lost when the tab closes. */
   readonly place: 'disk' | 'memory'
-  /** Of all files; some may be no plots. */
+  /** Lists all files, including any that are not plots. */
   names(): Promise<string[]>
-  /** Makes it where there is none. @throws PlotError `plot-busy` while another tab has it open */
+  /**
+   * Opens a file, creating it if necessary.
+   * @throws PlotError `plot-busy` while another tab has it open
+   */
   open(name: string): Promise<PlotDisk>
   remove(name: string): Promise<void>
-  /** Bytes that are left on its disk; Infinity: nobody can tell before it is full. */
+  /** Returns the free space in bytes, or Infinity if it cannot be determined in advance. */
   free(): Promise<number>
 }
 
@@ -36,5 +45,5 @@ export class PlotError extends Error {
   }
 }
 
-/** The name of an agent's folder. */
+/** Returns the name of the folder that holds an agent's plots. */
 export const folderName = (owner: Uint8Array): string => `plots-${toHex(owner).slice(0, 16)}`

@@ -19,7 +19,7 @@ const after = pieces => async () => pieces-- <= 0
 
 const isMade = ({ bytes, length }) => equalBytes(bytes.subarray(0, length), made.files.get('p').bytes.subarray(0, made.files.get('p').length))
 
-/** Made once; each test has a copy. */
+/** The reference plot, which is generated once. Tests that modify it work on a copy. */
 let made
 beforeAll(async () => {
   made = new MemoryFolder()
@@ -32,8 +32,8 @@ async function copied() {
   return { folder, file: folder.files.get('p') }
 }
 
-describe('a plot on a disk', () => {
-  it('has the root and the answers of the same plot in memory', { tags: 'slow' }, async () => {
+describe('PlotFile', () => {
+  it('has the same root and answers as the same plot in memory', { tags: 'slow' }, async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     expect(plot.root).toEqual(tree.root)
@@ -47,23 +47,23 @@ describe('a plot on a disk', () => {
       })
   })
 
-  it('shows no more of its space than a transaction has room for, in a room that knew of little until now', async () => {
+  it('returns no more shares than fit into a transaction when the difficulty is low', async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
-    // Each of its 4,096 pages would do.
+    // At this difficulty all 4,096 pages qualify as shares.
     const { pages } = await plot.answer(challenge(1), never, 256)
     expect(pages).toEqual(sharesIn(tree, challenge(1), 256).slice(0, MAX_SHARES))
     expect(pages).toHaveLength(MAX_SHARES)
   })
 
-  it('is to the byte what the first release with such plots has made', async () => {
+  it('writes exactly the same bytes as the first release of this format', async () => {
     const folder = new MemoryFolder()
     await (await PlotFile.begin(await folder.open('p'), { ...plan, leaves: 64 })).make(never)
     const { bytes, length } = folder.files.get('p')
     expect(toHex(sha256(bytes.subarray(0, length)))).toBe('f89c8c778fe125a153c06e854c6150a989acebfca2eedae4ec45a4bea967ae55')
   })
 
-  it.each([8, 64, 1 << 13])('of %i leaves, too', async leaves => {
+  it.each([8, 64, 1 << 13])('generates a plot of %i leaves with the correct root and proof depth', async leaves => {
     const plot = await PlotFile.begin(await new MemoryFolder().open('p'), { owner, seed, leaves })
     expect(plot.root).toBeNull()
     expect(await plot.answer(challenge(0), never)).toBeNull()
@@ -72,7 +72,7 @@ describe('a plot on a disk', () => {
     expect((await plot.answer(challenge(0), never)).siblings).toHaveLength(Math.log2(leaves / 8))
   })
 
-  it('goes on where it stopped, and makes nothing twice', async () => {
+  it('resumes where it stopped without regenerating completed parts', async () => {
     const folder = new MemoryFolder()
     const begun = await PlotFile.begin(await folder.open('p'), plan)
     expect(await begun.make(after(2))).toBe(false)
@@ -85,7 +85,7 @@ describe('a plot on a disk', () => {
     expect(isMade(folder.files.get('p'))).toBe(true)
   })
 
-  it('keeps what is whole when the disk is full, and goes on when there is room', { tags: 'slow' }, async () => {
+  it('keeps completed parts when the disk is full, and resumes once space is available', { tags: 'slow' }, async () => {
     const folder = new MemoryFolder(800_000)
     const plot = await PlotFile.begin(await folder.open('p'), plan)
     await expect(plot.make(never)).rejects.toMatchObject({ code: 'storage-full' })
@@ -96,10 +96,10 @@ describe('a plot on a disk', () => {
   })
 })
 
-describe('damage', () => {
+describe('a damaged plot file', () => {
   const right = async number => (await PlotFile.open(await made.open('p'))).answer(challenge(number), never)
 
-  it('is found and mended when all is read', async () => {
+  it('is detected and repaired by a full check', async () => {
     const { folder, file } = await copied()
     for (const at of [40_000, 300_000, 300_001, 900_000]) file.bytes[at] ^= 1
     const plot = await PlotFile.open(await folder.open('p'))
@@ -109,7 +109,7 @@ describe('damage', () => {
     expect(isMade(file)).toBe(true)
   })
 
-  it('never gets into an answer', { tags: 'slow' }, async () => {
+  it('still gives correct answers', { tags: 'slow' }, async () => {
     const { folder, file } = await copied()
     const plot = await PlotFile.open(await folder.open('p'))
     file.bytes.fill(0, 400)
@@ -117,7 +117,7 @@ describe('damage', () => {
     expect(plot.mended).toBeGreaterThan(0)
   })
 
-  it('of a file that was cut short costs what was cut off, not the plot', { tags: 'slow' }, async () => {
+  it('regenerates the missing data after truncation', { tags: 'slow' }, async () => {
     const { folder, file } = await copied()
     file.length = 700_000
     const plot = await PlotFile.open(await folder.open('p'))
@@ -125,7 +125,7 @@ describe('damage', () => {
     expect(file.length).toBe(plot.bytes)
   })
 
-  it('of the beginning, another plot and a newer one are told apart', async () => {
+  it('is rejected with no-plot for a bad header or a different plot, and with newer-plot for a later version', async () => {
     const opened = async (at, value) => {
       const { folder, file } = await copied()
       file.bytes[at] = value
@@ -139,8 +139,8 @@ describe('damage', () => {
   })
 })
 
-describe('what is read of it (S042, S090)', () => {
-  it('a sample finds what the same leaves in memory hold, also round the end', { tags: 'slow' }, async () => {
+describe('partial reads of a plot file', () => {
+  it('find the same leaf in a sample as the plot in memory, including samples that wrap around', { tags: 'slow' }, async () => {
     const plot = await PlotFile.open(await made.open('p'))
     const tree = createPlot(owner, seed, plan.leaves, PAGE_FUNCTION)
     const asked = plan.leaves / 8
@@ -155,7 +155,7 @@ describe('what is read of it (S042, S090)', () => {
     expect(isRound).toBe(true)
   })
 
-  it('a filter passes over whole plots, and an easy target takes fewer leaves', async () => {
+  it('skip the whole plot when the filter fails, and cover fewer leaves for an easy target', async () => {
     const plot = await PlotFile.open(await made.open('p'))
     let pieces = 0
     const counted = async () => (pieces++, false)

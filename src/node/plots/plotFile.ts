@@ -1,8 +1,9 @@
 /**
- * A plot on a disk (docs/PLOTS.md): a header, the roots of its parts, and the leaves in eight columns, so that an answer is one read of one column.
+ * Reads and writes a plot file (docs/PLOTS.md). The file holds a header, the roots of the plot's
+ * parts, and the leaves in eight columns, so that answering a challenge reads only one column.
  *
- * Parts do not depend on one another, and a part counts as made when its root is written, after its leaves: a plot that was interrupted goes on where it stopped, and a part that
- * was damaged is made again.
+ * Parts are independent, and a part is complete once its root has been written after its leaves. An
+ * interrupted plot therefore resumes where it stopped, and a damaged part can be regenerated alone.
  */
 import { compareBytes, equalBytes } from '../../core/bytes'
 import { HASH_BYTES, sha256 } from '../../core/crypto/hash'
@@ -22,46 +23,52 @@ import type { PlotDisk } from './plotDisk'
 import { PAGE_FUNCTION, PAGE_LEAVES } from '../../core/space'
 import { columnOf, isShare, scoreOf, valueWith } from '../../core/pages/question'
 
-/** `QPLT`, for whoever opens the file with an editor. */
+/** The ASCII text `QPLT`, which identifies the file in an editor. */
 const MAGIC = 0x51_50_4c_54
-/** Of the file's format. */
+/** The version of the file format. */
 const VERSION = 1
-/** With room for what a later version has to say. */
+/** The header size, which leaves space for fields in later versions. */
 const HEADER_BYTES = 256
-/** What is checked by the hash behind it. */
+/** The length of the header prefix covered by the hash that follows it. */
 const SIGNED_BYTES = 72
-/** Pages that are made, checked and mended together: a tenth of a second, 256 KiB. */
+/**
+ * The number of pages in a part, the unit of generation, checking and repair. A part is 256 KiB and
+ * takes about 0.1 s to generate.
+ */
 const PART_PAGES = ALIGNED_BYTES / HASH_BYTES
-/** Leaves of a column that are read at once, 1 MiB; between two reads the thread listens. */
+/**
+ * The number of leaves (1 MiB) read from a column at a time. The thread handles messages between
+ * reads.
+ */
 export const READ_LEAVES = 1 << 15
 
 export interface PlotPlan {
   owner: Uint8Array
   seed: Uint8Array
-  /** A power of two, at least a page. */
+  /** A power of two, and at least one page of leaves. */
   leaves: number
 }
 
-/** What a registered plot has to say to a challenge. */
+/** A registered plot's answer to a challenge. */
 export interface PlotAnswer {
   root: Uint8Array
   leaf: number
   score: Uint8Array
   siblings: Uint8Array[]
-  /** Pages that show how much space there is. */
+  /** The pages that qualify as shares, which prove how much space the plot holds. */
   pages: number[]
-  /** How many were looked at. */
+  /** The number of leaves scanned. */
   looked: number
 }
 
-/** Makes neighbouring pages, here or in another thread. */
+/** Generates consecutive pages, in this thread or elsewhere. */
 export type PageMaker = (owner: Uint8Array, seed: Uint8Array, first: number, count: number) => Uint8Array | Promise<Uint8Array>
 const here: PageMaker = plotPages
 
-/** Looks through leaves, here or in another thread. */
+/** Scans leaves for the best score, in this thread or elsewhere. */
 export type Looker = (...wanted: Parameters<typeof lookFast>) => Looked | Promise<Looked>
 
-/** Asked between two pieces of work: true ends it. */
+/** Called between units of work. Resolving to true cancels the work. */
 export type Halt = () => Promise<boolean>
 
 function headerOf({ owner, seed, leaves }: PlotPlan): Uint8Array {
@@ -92,14 +99,14 @@ export class PlotFile {
   readonly #pages: number
   readonly #partPages: number
   readonly #columnsAt: number
-  /** Parts that were found damaged and made again. */
+  /** The number of damaged parts that have been regenerated. */
   mended = 0
   #top: MerkleTree | null = null
 
   private constructor(
     readonly disk: PlotDisk,
     readonly plan: PlotPlan,
-    /** Roots of the parts, one after another; all zero where one is missing. */
+    /** The concatenated roots of the parts. A missing part's root is all zeros. */
     readonly roots: Uint8Array
   ) {
     this.#pages = plan.leaves / PAGE_LEAVES
@@ -107,7 +114,10 @@ export class PlotFile {
     this.#columnsAt = Math.ceil((HEADER_BYTES + roots.length) / ALIGNED_BYTES) * ALIGNED_BYTES
   }
 
-  /** Begins a plot, or goes on with the one that is there. @throws PlotError when the file is another plot */
+  /**
+   * Creates a plot file, or resumes the existing one.
+   * @throws PlotError if the file holds a different plot
+   */
   static async begin(disk: PlotDisk, plan: PlotPlan): Promise<PlotFile> {
     const header = headerOf(plan)
     if ((await disk.size()) > 0) {
@@ -122,7 +132,7 @@ export class PlotFile {
     return new PlotFile(disk, plan, roots)
   }
 
-  /** @throws PlotError when it is none */
+  /** @throws PlotError if the file is not a readable plot */
   static async open(disk: PlotDisk): Promise<PlotFile> {
     const plan = planIn(await disk.read(0, HEADER_BYTES))
     const roots = new Uint8Array(partsOf(plan) * HASH_BYTES)
@@ -138,7 +148,7 @@ export class PlotFile {
     return this.roots.length / HASH_BYTES
   }
 
-  /** Those that are there. */
+  /** The number of completed parts. */
   get made(): number {
     let made = 0
     for (let part = 0; part < this.parts; part++) if (this.#isMade(part)) made++
@@ -153,23 +163,23 @@ export class PlotFile {
     return this.#rootAt(part).some(byte => byte !== 0)
   }
 
-  /** The tree above the parts; null while one is missing. */
+  /** Returns the Merkle tree over the parts' roots, or null while a part is missing. */
   #treeAbove(): MerkleTree | null {
     if (this.#top === null && this.made === this.parts) this.#top = nodesAbove(this.roots)
     return this.#top
   }
 
-  /** What is registered; null until the plot is whole. */
+  /** The root that is registered on the chain, or null until the plot is complete. */
   get root(): Uint8Array | null {
     const top = this.#treeAbove()
     return top === null ? null : rootOf(top)
   }
 
   /**
-   * Makes what is missing.
-   * @param halt asked before each part, which takes a thread a tenth of a second
-   * @param makers as many parts are made side by side
-   * @returns whether the plot is whole
+   * Generates the missing parts.
+   * @param shouldStop called before each part, which takes a thread about 0.1 s
+   * @param generators run in parallel, each on its own part
+   * @returns whether the plot is complete
    */
   async make(halt: Halt, makers: readonly PageMaker[] = [here]): Promise<boolean> {
     let next = 0
@@ -212,7 +222,10 @@ export class PlotFile {
     return this.#columnsAt + (column * this.#pages + page) * HASH_BYTES
   }
 
-  /** The pages of a part as they are on the disk, under their root; null when they are not those that were made. */
+  /**
+   * Reads a part and returns the Merkle tree of its pages, or null if they do not match the part's
+   * root.
+   */
   async #readPart(part: number): Promise<MerkleTree | null> {
     const pages = new Uint8Array(this.#partPages * PAGE_BYTES)
     for (let number = 0; number < PAGE_LEAVES; number++) {
@@ -225,7 +238,10 @@ export class PlotFile {
     return equalBytes(rootOf(tree), this.#rootAt(part)) ? tree : null
   }
 
-  /** Reads everything, and makes again what is not as it was made. @returns how many parts were damaged, or null when it was halted */
+  /**
+   * Reads every part and regenerates the damaged ones.
+   * @returns the number of damaged parts, or null if cancelled
+   */
   async check(halt: Halt): Promise<number | null> {
     const before = this.mended
     for (let part = 0; part < this.parts; part++) {
@@ -235,7 +251,7 @@ export class PlotFile {
     return this.mended - before
   }
 
-  /** A part's tree. What was damaged has been made again. */
+  /** Returns a part's Merkle tree, regenerating the part first if it is damaged. */
   async #soundPart(part: number): Promise<MerkleTree> {
     const found = await this.#readPart(part)
     if (found !== null) return found
@@ -249,11 +265,12 @@ export class PlotFile {
   }
 
   /**
-   * The best leaf that the challenge asks for; null when it was halted, or the plot is not whole, or nothing of it was read.
-   * @param difficulty of shares; 0: nobody asks for them
-   * @param sampling how much of it is read
-   * @param lookers as many pieces are looked through side by side
-   * @param isLate once it is, what was found before is the answer
+   * Finds the best leaf for a challenge. Returns null if the scan was cancelled, the plot is
+   * incomplete or no leaves were read.
+   * @param difficulty the share difficulty, or 0 if no shares are needed
+   * @param sampling how much of the plot to read
+   * @param scanners run in parallel, each on its own chunk
+   * @param isLate once this returns true, the best leaf found so far is the answer
    */
   async answer(
     challenge: Uint8Array,
@@ -275,7 +292,7 @@ export class PlotFile {
       const damaged = this.mended
       const tree = await this.#soundPart(part)
       if (this.mended > damaged) {
-        // Where one leaf was damaged, better ones may be: read everything, and look again.
+        // The damage may have hidden better leaves, so repair the whole plot and scan again.
         if ((await this.check(async () => isLate() || halt())) === null) return null
         continue
       }
@@ -291,7 +308,10 @@ export class PlotFile {
     }
   }
 
-  /** The first that hold what they seem to: one damaged leaf must not spoil what the others show. Each page is computed, so no more are looked at than can be shown. */
+  /**
+   * Recomputes the candidate shares and returns the valid ones, so that one damaged leaf cannot
+   * invalidate the rest. It stops at MAX_SHARES, because each check computes a page.
+   */
   #shown(challenge: Uint8Array, column: number, shares: readonly number[], difficulty: number): number[] {
     const shown: number[] = []
     for (const page of shares) {
@@ -301,7 +321,10 @@ export class PlotFile {
     return shown
   }
 
-  /** Neighbours of a column. Where the file was cut short, what is missing is made again. */
+  /**
+   * Reads consecutive leaves of a column. If the file was truncated, the missing parts are
+   * regenerated.
+   */
   async #readRun(column: number, first: number, count: number): Promise<Uint8Array> {
     const read = (): Promise<Uint8Array> => this.disk.read(this.#leafAt(column, first), count * HASH_BYTES)
     const leaves = await read()
@@ -334,7 +357,7 @@ export class PlotFile {
         const { best, shares } = await look(challenge, await this.#readRun(column, start, count), found.best?.score ?? null, difficulty)
         found.looked += count
         for (const index of shares) found.shares.push(start + index)
-        // Another one may have found a better one meanwhile.
+        // Another scanner may have found a better leaf in the meantime.
         if (best !== null && (found.best === null || compareBytes(best.score, found.best.score) < 0))
           found.best = { page: start + best.index, score: best.score }
       }
@@ -344,7 +367,10 @@ export class PlotFile {
   }
 }
 
-/** Not larger than a thread reads at once, and one for each. */
+/**
+ * Splits a run into chunks of at most READ_LEAVES leaves, small enough to give every thread a
+ * chunk.
+ */
 function inPieces({ start, count }: Reading, threads: number): Reading[] {
   const size = Math.min(READ_LEAVES, Math.ceil(count / threads))
   return Array.from({ length: Math.ceil(count / size) }, (_, i) => ({ start: start + i * size, count: Math.min(size, count - i * size) }))

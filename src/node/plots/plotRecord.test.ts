@@ -1,4 +1,4 @@
-/** Which plots are read when there is no time for all of them (S091). */
+/** Tests which plots are read when there is not enough time for all of them. */
 import { describe, expect, it } from 'vitest'
 import { plotSeedAt } from '../../agent/plotting'
 import { toHex } from '../../core/bytes'
@@ -12,7 +12,10 @@ const owner = new Uint8Array(32).fill(5)
 const LEAVES = 1 << 13
 const question = number => ({ challenge: new Uint8Array(32).fill(number), difficulty: 0, sampling: { kind: 'full' } })
 
-/** Plots on disks of their own. Time goes by only while they read. @param msOf what a read takes, by the plot's number; null: the disk refuses */
+/**
+ * Creates plots with individual read times. The clock advances only during reads.
+ * @param readTimesMs the duration of one read for each plot, or null to make its reads fail
+ */
 async function onDisks(msOf) {
   const folder = new MemoryFolder()
   const disks = []
@@ -45,10 +48,10 @@ async function onDisks(msOf) {
   return { thread, roots, reads: () => reads }
 }
 
-describe('the plots of one agent (S091)', () => {
-  it('are read in the order of what they find in a second, and the slowest are left out when time is short', async () => {
+describe('an agent\'s plots', () => {
+  it('are read fastest first, and the slowest are skipped when time runs short', async () => {
     const { thread, roots } = await onDisks([30, 45, 1])
-    // Everybody is asked once, to be known.
+    // Read every plot once to measure its speed.
     expect(await thread.answer([question(1)], roots)).not.toContain(null)
     const known = await thread.plots()
     expect(known.map(({ rank, reads, missed }) => [rank, reads, missed])).toEqual([
@@ -66,7 +69,7 @@ describe('the plots of one agent (S091)', () => {
     expect((await thread.plots()).reduce((sum, { proofs }) => sum + proofs, 0)).toBe(5)
   })
 
-  it('get another chance after they were left out for long', () => {
+  it('regain priority after being skipped many times', () => {
     const [first, second] = [{ record: new PlotRecord() }, { record: new PlotRecord() }]
     first.record.read(1000, 10)
     second.record.read(1000, 15)
@@ -77,7 +80,7 @@ describe('the plots of one agent (S091)', () => {
     expect(byPromise([second, first])).toEqual([first, second])
   })
 
-  it('come last while their disk refuses', () => {
+  it('are read last while their reads fail', () => {
     const [broken, slow, unknown] = [new PlotRecord(), new PlotRecord(), new PlotRecord()].map(record => ({ record }))
     slow.record.read(1, 1000)
     for (let i = 0; i < 99; i++) broken.record.refuse()
@@ -86,7 +89,7 @@ describe('the plots of one agent (S091)', () => {
     expect(byPromise([slow, broken])).toEqual([broken, slow])
   })
 
-  it('keep their trouble in view while there is no time to try them again', async () => {
+  it('keep showing a read error while there is no time to retry them', async () => {
     const ms = [1, 30]
     const { thread, roots } = await onDisks(ms)
     ms[0] = null
@@ -103,7 +106,7 @@ describe('the plots of one agent (S091)', () => {
     ])
   })
 
-  it('are read once for a question that is asked first for votes and then for a block', async () => {
+  it('are read only once for a challenge that is asked first for shares and then for a block', async () => {
     const { thread, roots, reads } = await onDisks([1])
     const [shown] = await thread.answer([{ ...question(1), difficulty: 256 * 64 }], roots)
     const before = reads()
@@ -112,14 +115,14 @@ describe('the plots of one agent (S091)', () => {
     expect(await thread.answer([{ ...question(1), difficulty: 256 * 32 }], roots), 'more leaves show space now').not.toEqual([shown])
   })
 
-  it('share the time of two questions', async () => {
+  it('answer both of two challenges that share one timeout', async () => {
     const { thread, roots } = await onDisks([10, 10])
     const answers = await thread.answer([question(1), question(2)], roots, 100)
     expect(answers.every(answer => answer?.proof != null)).toBe(true)
     expect(roots).toContain(toHex(answers[1].proof.root))
   })
 
-  it('are told of in a sentence', () => {
+  it('have their statistics summarised in one sentence', () => {
     const figures = { rank: 1, reads: 41, missed: 2, proofs: 12, wins: 3, bytesPerSecond: 91_400_000 }
     expect(recordSaid(figures, true)).toBe(
       'Read 41 times since the start at 91 MB a second, the best answer of your plots 12 times, 3 blocks made with it, no answer in time twice, first to be read.'

@@ -1,22 +1,34 @@
-/** What a plot has done since the start, and which plots are read first: where the time of a turn is short, the last ones are left out. */
+/**
+ * Tracks each plot's read statistics since start-up and derives the order in which plots are read.
+ * When time runs short, the last plots in that order are skipped.
+ */
 import { HASH_BYTES } from '../../core/crypto/hash'
 import type { PlotFigures } from '../../bridge/space'
 
-/** Of the newest answer in a plot's speed, the rest is what was known before: a disk that was busy once is no slow disk. */
+/**
+ * The weight of the newest read in the moving average of a plot's speed, so that one busy moment
+ * does not mark a disk as slow.
+ */
 const NEWEST_PART = 1 / 4
-/** A plot that was left out so often in a row counts as twice as fast as it was: it is tried again in the end. */
+/**
+ * A plot's priority doubles after this many consecutive misses, so that a skipped plot is
+ * eventually tried again.
+ */
 const FORGIVEN_AFTER = 16
 
 export class PlotRecord {
   reads = 0
   missed = 0
   proofs = 0
-  /** Leaves a ms; null before the first answer. */
+  /** Leaves scanned per ms, or null before the first answer. */
   #speed: number | null = null
   #missedInRow = 0
   #isRefused = false
 
-  /** @param leaves that were looked at */
+  /**
+   * Records a successful read.
+   * @param leaves the number of leaves scanned
+   */
   read(leaves: number, ms: number): void {
     const speed = leaves / Math.max(ms, 1e-3)
     this.#speed = this.#speed === null ? speed : (1 - NEWEST_PART) * this.#speed + NEWEST_PART * speed
@@ -30,13 +42,19 @@ export class PlotRecord {
     this.#missedInRow++
   }
 
-  /** Its disk refuses. It may take long to do so, and comes last until it has been read. */
+  /**
+   * Records a failed read. A failing disk may be slow to fail, so the plot is read last until a
+   * read succeeds.
+   */
   refuse(): void {
     this.miss()
     this.#isRefused = true
   }
 
-  /** Every leaf has the same chance, so the best plot is the one that gives most of them in a second. One that nobody knows yet comes first. */
+  /**
+   * Every leaf is equally likely to win, so the plot that yields the most leaves per second has the
+   * highest priority. A plot that has not been measured yet comes first.
+   */
   get promise(): number {
     if (this.#isRefused) return 0
     return this.#speed === null ? Infinity : this.#speed * (1 + this.#missedInRow / FORGIVEN_AFTER)
@@ -48,7 +66,7 @@ export class PlotRecord {
   }
 }
 
-/** Plots in the order in which they are read. Of equal ones the first stays first. */
+/** Returns the plots in reading order. Plots of equal priority keep their order. */
 export const byPromise = <T extends { record: PlotRecord }>(plots: readonly T[]): T[] =>
   plots
     .map(plot => ({ plot, promise: plot.record.promise }))
@@ -57,7 +75,10 @@ export const byPromise = <T extends { record: PlotRecord }>(plots: readonly T[])
 
 const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
-/** What people are told of it. @param others whether there are more plots than this one */
+/**
+ * Summarises a plot's statistics in one sentence for the user.
+ * @param hasOtherPlots whether the agent has more than one plot
+ */
 export function recordSaid({ rank, reads, missed, proofs, wins, bytesPerSecond }: PlotFigures, others: boolean): string | null {
   if (reads + missed === 0) return null
   const speed = bytesPerSecond === null ? '' : ` at ${Math.max(1, Math.round(bytesPerSecond / 1e6))} MB a second`

@@ -1,6 +1,6 @@
 /**
- * The plots of one agent, in a thread of their own: makes them, looks after them, and answers challenges from them. Work is done a tenth of a second at a time, and a question goes
- * first.
+ * Generates, checks and scans one agent's plots in a dedicated thread. Work is done in steps of
+ * about 0.1 s, so that challenges are answered promptly.
  */
 import type { PlotView } from '../../bridge/space'
 import { compareBytes, equalBytes, hexOf, toHex } from '../../core/bytes'
@@ -19,63 +19,80 @@ import { byPromise, PlotRecord } from './plotRecord'
 import type { Halt, Looker, PageMaker, PlotAnswer, PlotPlan } from './plotFile'
 import { PAGE_PARTS } from '../../core/space'
 
-/** What a thread tells of one of its files: all that people see but what the room says of it. `root`: once it is whole, hex. */
+/**
+ * The plot thread's view of one file, which is `PlotView` without the fields that come from the
+ * chain. `root` is in hex, and null until the plot is complete.
+ */
 export type KeptPlot = Omit<PlotView, 'registeredAt' | 'countsFrom' | 'wins' | 'record'> & { root: string | null }
 
-/** `difficulty`: of the leaves that show space; 0: nobody asks for them. `sampling`: how much of a plot is read. */
+/**
+ * A challenge to answer. `difficulty` is the share difficulty, or 0 if no shares are needed.
+ * `sampling` sets how much of each plot is read.
+ */
 export interface PlotQuestion {
   challenge: Uint8Array
   difficulty: number
   sampling: Sampling
 }
 
-/** The miner's thread. Everything crosses it by copy. */
+/** The interface of the plot thread. All arguments and results are copied between threads. */
 export interface PlotThread {
-  /** Looks through this agent's folder, and goes on with what was interrupted. */
+  /** Loads the plots in this agent's folder and resumes any interrupted plotting. */
   open(owner: Uint8Array): Promise<PlotFolder['place']>
   plots(): Promise<KeptPlot[]>
-  /** Begins a plot, or goes on with it. */
+  /** Starts or resumes generating a plot. */
   make(seed: Uint8Array, leaves: number): Promise<void>
   pause(): Promise<void>
-  /** Bytes for further plots: what the disk has left without what the unfinished ones still need. */
+  /**
+   * Returns the bytes available for new plots: the free space minus what unfinished plots still
+   * need.
+   */
   free(): Promise<number>
-  /** From now on as many threads make plots. */
+  /** Sets the number of threads used for plotting. */
   useThreads(count: number): Promise<void>
-  /** What those other threads do. */
+  /** Generates consecutive pages. Called on helper threads. */
   pages(owner: Uint8Array, seed: Uint8Array, first: number, count: number): Promise<Uint8Array>
-  /** The same threads help to look through many leaves. */
+  /** Scans leaves. Called on helper threads when the plots are large. */
   look(...wanted: Parameters<typeof lookFast>): Promise<Looked>
-  /** Reads it through. @returns how many parts were damaged; they have been made again */
+  /**
+   * Verifies a whole plot and regenerates any damaged parts.
+   * @returns the number of damaged parts
+   */
   check(name: string): Promise<number>
-  /** Holds the graphics card against this thread, once. @returns as SpaceView.cardTimes */
+  /**
+   * Benchmarks the GPU against this thread on the first call.
+   * @returns the speed-up, as in `SpaceView.cardTimes`
+   */
   tryCard(): Promise<number | null>
-  /** What came of it. */
+  /** Returns the result of the GPU benchmark without running it. */
   cardTimes(): Promise<number | null>
   remove(name: string): Promise<void>
   /**
-   * The answer to each question from all whole plots with these roots, hex. Whoever asks anew gives up the questions before: their answers are null from then on.
-   * @param patienceMs for all questions and plots together; what they have found by then is the answer
+   * Answers each challenge from all complete plots with the given roots, in hex. A new call cancels
+   * the previous one, whose remaining answers are null.
+   * @param timeoutMs the time limit for all challenges and plots together. When it expires, the
+   *   best result so far is the answer.
    */
   answer(questions: readonly PlotQuestion[], roots: readonly string[], patienceMs?: number): Promise<(OutsideAnswer | null)[]>
 }
 
-/** What the thread stands on. */
+/** The platform services that the plot thread needs. */
 export interface PlotPlatform {
-  /** An agent's. */
+  /** Opens an agent's plot folder. */
   folderOf: (owner: Uint8Array) => Promise<PlotFolder>
-  /** Lets whoever waits for this thread in. */
+  /** Lets the thread handle pending messages. */
   breathe: () => Promise<void>
-  /** Of a clock that only runs forward, ms. */
+  /** Reads a monotonic clock, in ms. */
   now: () => number
-  /** Begins one more thread like this one. */
+  /** Starts another plot thread. */
   another: () => Helper
-  /** Makes pages on a graphics card; null: there is none that can. */
+  /** Returns a page generator that runs on the GPU, or null if there is no suitable GPU. */
   card: () => Promise<PageMaker | null>
-  /** Looks through leaves on it. */
+  /** Returns a leaf scanner that runs on the GPU, or null if there is no suitable GPU. */
   cardLooker: () => Promise<Looker | null>
 }
 
-/** A thread that makes pages for this one. */
+/** A thread that generates pages or scans leaves for the plot thread. */
 export interface Helper {
   thread: Pick<PlotThread, 'pages' | 'look'>
   end(): void
@@ -85,10 +102,10 @@ interface Kept {
   name: string
   disk: PlotDisk | null
   file: PlotFile | null
-  /** A graphics card makes some of its parts. */
+  /** True if the GPU generates some of the plot's parts. */
   onCard: boolean
   partMs: number | null
-  /** Of the last answer, and the pages that it looked at. */
+  /** The duration of the last answer. `scanned` is the number of leaves it covered. */
   answerMs: number | null
   looked: number
   trouble: string | null
@@ -100,13 +117,22 @@ interface Known {
   difficulty: number
 }
 
-/** Pages that are computed once to know what they cost here: some milliseconds. */
+/**
+ * The number of pages generated to measure this machine's time per page, which takes a few
+ * milliseconds.
+ */
 const SAMPLE_PAGES = 64
-/** Bytes of all whole plots from which on further threads help to answer: one alone takes a fifth of a second for as many. */
+/**
+ * Helper threads or the GPU do the scanning once the complete plots total this many bytes. One
+ * thread needs about 0.2 s for that much.
+ */
 const MANY_BYTES = 1 << 28
-/** Of what a graphics card is tried with: some of its leaves show space. */
+/** The share difficulty of the GPU benchmark, low enough that some leaves qualify as shares. */
 const TRIAL_DIFFICULTY = PAGE_PARTS * 1024
-/** Challenges whose answers are remembered: a block's are asked for again when the one before it is replaced. */
+/**
+ * The number of challenges whose answers are cached. A block's challenge is asked again when its
+ * parent is replaced.
+ */
 const KEPT_ANSWERS = 64
 
 const isSame = (a: Looked, b: Looked): boolean => a.best?.index === b.best?.index && a.shares.join() === b.shares.join()
@@ -118,7 +144,7 @@ const sentenceOf = (error: unknown): string => (error instanceof PlotError ? err
 export class PlotService implements PlotThread {
   #owner = new Uint8Array(0)
   readonly #plots = new Map<string, Kept>()
-  /** The one that is being made, and the one that is read through. */
+  /** The names of the plot being generated and the plot being checked. */
   #making: string | null = null
   #checking: string | null = null
   #paused = false
@@ -128,7 +154,7 @@ export class PlotService implements PlotThread {
 
   #folder: PlotFolder | null = null
 
-  /** @param manyBytes for tests */
+  /** @param parallelScanBytes overridden only by tests */
   constructor(
     readonly platform: PlotPlatform,
     readonly manyBytes = MANY_BYTES
@@ -147,7 +173,10 @@ export class PlotService implements PlotThread {
     return this.folder.place
   }
 
-  /** Somebody may have put another agent's plot here. */
+  /**
+   * Opens a plot and checks its owner, because a user may have copied another agent's plot into the
+   * folder.
+   */
   async #openOwn(disk: PlotDisk): Promise<PlotFile> {
     const file = await PlotFile.open(disk)
     if (equalBytes(file.plan.owner, this.#owner)) return file
@@ -171,7 +200,7 @@ export class PlotService implements PlotThread {
     return [...this.#plots.values()].map(kept => this.#view(kept, order.indexOf(kept) + 1 || null))
   }
 
-  /** Those that can answer, as they are read. */
+  /** Returns the complete plots in reading order. */
   #inOrder(): Kept[] {
     return byPromise([...this.#plots.values()].filter(({ file }) => file !== null && file.root !== null))
   }
@@ -202,7 +231,10 @@ export class PlotService implements PlotThread {
 
   #knownPageMs: number | null = null
 
-  /** What a page costs on this machine, beside others. */
+  /**
+   * Returns the time to generate one page as part of a batch on this machine, which is measured
+   * once.
+   */
   #pageMs({ owner, seed }: Pick<PlotPlan, 'owner' | 'seed'>): number {
     if (this.#knownPageMs !== null) return this.#knownPageMs
     plotPages(owner, seed, 0, SAMPLE_PAGES)
@@ -219,7 +251,7 @@ export class PlotService implements PlotThread {
     if (known === undefined || known.file === null) {
       const { trouble } = await this.#take(name, disk => PlotFile.begin(disk, plan))
       if (trouble !== null) {
-        // Nothing of it is there.
+        // The plot could not be started, so remove its file.
         await this.remove(name).catch(() => undefined)
         throw new PlotError('storage-denied', trouble)
       }
@@ -245,14 +277,17 @@ export class PlotService implements PlotThread {
     return lookFast(...wanted)
   }
 
-  /** Threads that stay: a question comes with every block. */
+  /** Helper threads for scanning. They stay alive because every block brings a new challenge. */
   readonly #lookers: Helper[] = []
 
-  /** Who looks through the leaves of an answer: this thread, or where there is much to read the graphics card, or as many threads as the person gives. */
+  /**
+   * Chooses where leaves are scanned. Small plots use this thread. Large plots use the GPU if it is
+   * faster, and otherwise the configured number of threads.
+   */
   async #whoLooks(): Promise<Looker[]> {
     const bytes = [...this.#plots.values()].reduce((sum, { file }) => sum + (file?.root == null ? 0 : file.bytes), 0)
     if (bytes < this.manyBytes) return [lookFast]
-    // Two pieces at a time: one is read while the card has the other.
+    // Two scanners let one chunk be read from disk while the GPU scans another.
     if (((await this.tryCard()) ?? 0) > 1) return [this.#onCard, this.#onCard]
     if (this.#threads < 2) return [lookFast]
     while (this.#lookers.length < this.#threads) this.#lookers.push(this.platform.another())
@@ -278,10 +313,10 @@ export class PlotService implements PlotThread {
   async #try(): Promise<void> {
     const look = await this.platform.cardLooker().catch(() => null)
     if (look === null) return
-    // As many leaves as are read at once.
+    // Benchmark with as many leaves as one read returns.
     const leaves = new Uint8Array(Uint32Array.from({ length: (READ_LEAVES * HASH_BYTES) / 4 }, (_, i) => i).buffer)
     const timed = async (by: Looker): Promise<{ found: Looked | null; ms: number }> => {
-      // The first time is spent on getting ready.
+      // The first run is a warm-up.
       await by(this.#owner, leaves, null, TRIAL_DIFFICULTY)
       const began = this.platform.now()
       const found = await by(this.#owner, leaves, null, TRIAL_DIFFICULTY)
@@ -292,7 +327,10 @@ export class PlotService implements PlotThread {
     this.#card = { look, times: found !== null && isSame(found, own.found!) ? own.ms / Math.max(ms, 1e-3) : 0 }
   }
 
-  /** A card that was lost, or scores otherwise, is not asked again. */
+  /**
+   * Scans on the GPU, falling back to the CPU. A GPU that has failed or given different scores is
+   * not used again.
+   */
   readonly #onCard: Looker = async (...wanted) => {
     try {
       if (this.#card !== null && this.#card.times > 0) return await this.#card.look(...wanted)
@@ -306,12 +344,18 @@ export class PlotService implements PlotThread {
     return plotPages(owner, seed, first, count)
   }
 
-  /** One thread is this one; several leave it free to write and to answer. They live as long as there are plots to make. */
+  /**
+   * Starts the helpers for generating a plot. With one thread configured there are none. Otherwise
+   * they do the generating, which leaves this thread free to write and to answer challenges.
+   */
   #helpers(): Helper[] {
     return this.#threads < 2 ? [] : Array.from({ length: this.#threads }, this.platform.another)
   }
 
-  /** Some computers have a card in name only: one that takes longer than this thread would is asked once. */
+  /**
+   * Wraps a GPU generator so that it is abandoned after the first call that is slower than this
+   * thread. Some machines only emulate a GPU.
+   */
   #whileFast(card: PageMaker): PageMaker {
     let isSlow = false
     return async (...wanted) => {
@@ -324,7 +368,10 @@ export class PlotService implements PlotThread {
     }
   }
 
-  /** Makes one plot after another. One that the disk has no room for waits for somebody to try again. */
+  /**
+   * Generates the unfinished plots one after another. A plot that fails, for example on a full
+   * disk, waits until the user retries it.
+   */
   async #work(): Promise<void> {
     if (this.#making !== null) return
     const next = [...this.#plots.values()].find(({ file, trouble }) => trouble === null && file?.root === null)
@@ -341,7 +388,7 @@ export class PlotService implements PlotThread {
         try {
           return await make(...wanted)
         } catch {
-          // The card was lost, or a thread has not begun.
+          // The GPU was lost or a helper thread failed to start, so generate the pages here.
           if (!processors.includes(make)) next.onCard = false
           return plotPages(...wanted)
         }
@@ -382,7 +429,7 @@ export class PlotService implements PlotThread {
     const kept = this.#plots.get(name)
     if (kept === undefined) return
     this.#plots.delete(name)
-    // Whoever works on it notices at the next breath.
+    // Wait for any work on the plot to notice the removal at its next yield.
     while (this.#making === name || this.#checking === name) await this.platform.breathe()
     await kept.disk?.close()
     await this.folder.remove(name)
@@ -395,7 +442,7 @@ export class PlotService implements PlotThread {
     const asked = questions.map(question => ({ question, key: `${hexOf(question.challenge)}/${question.sampling.kind}/${roots.join()}` }))
     const knows = ({ question, key }: (typeof asked)[number]): Known | undefined => {
       const known = this.#answers.get(key)
-      // An answer with the leaves that show space is one without them, too.
+      // A cached answer with shares also serves a challenge that needs no shares.
       return known !== undefined && (question.difficulty === 0 || question.difficulty === known.difficulty) ? known : undefined
     }
     let open = asked.filter(each => knows(each) === undefined).length
@@ -405,7 +452,8 @@ export class PlotService implements PlotThread {
         answers.push(known.answer)
         continue
       }
-      // The first question must not take the time of the second: else nothing would ever be known beforehand.
+      // Split the remaining time evenly. If the first challenge could use it all, the second would
+      // never be answered in advance.
       const now = this.platform.now()
       const answer = await this.#ask(each.question, roots, round, now + (until - now) / open--)
       if (round === this.#round && answer !== null) this.#answers.set(each.key, { answer, difficulty: each.question.difficulty })
@@ -426,7 +474,7 @@ export class PlotService implements PlotThread {
         await this.platform.breathe()
         return round !== this.#round || !this.#plots.has(kept.name)
       }
-      // One plot that cannot be read keeps no other from answering.
+      // A plot that cannot be read must not stop the others from answering.
       try {
         const began = this.platform.now()
         const answer = await file.answer(challenge, halt, difficulty, sampling, lookers, isLate)
@@ -445,10 +493,11 @@ export class PlotService implements PlotThread {
       if (round !== this.#round) return null
     }
     if (best !== null) best.from.record.proofs++
-    // A plot that was passed over has nothing to say, and is not late.
+    // Return null only on a timeout. If the sampling skipped every plot, the answer is empty but on
+    // time.
     return best === null && isLate() ? null : { proof: best?.answer ?? null, shares }
   }
 }
 
-/** Leaves of a plot of this size. */
+/** Returns the number of leaves in a plot of this size, rounded down to a power of two. */
 export const leavesFor = (bytes: number): number => 2 ** (31 - Math.clz32(bytes / HASH_BYTES))

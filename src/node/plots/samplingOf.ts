@@ -1,4 +1,4 @@
-/** How much of its plots an agent reads, as its person has chosen. */
+/** Maps the user's scan mode to the portion of each plot that is read for a challenge. */
 import type { ScanName } from '../../bridge/space'
 import { decode } from '../../core/codec'
 import { SpaceMemory } from '../../core/families/spacetime/difficulty'
@@ -6,16 +6,22 @@ import type { Sampling } from '../../core/families/spacetime/sampling'
 import { PLOT_BYTES } from '../../core/limits'
 import type { WorldState } from '../../core/state/worldState'
 
-/** Of a plot of the usual size a sixteenth: 16,384 of the leaves that a challenge asks for. */
+/**
+ * The sample size: 16,384 leaves, a sixteenth of those that a challenge selects in a plot of the
+ * usual maximum size.
+ */
 const SAMPLE_LEAVES = PLOT_BYTES.most / 256 / 16
-/** One challenge in sixteen. */
+/** The filter passes one challenge in sixteen. */
 const FILTER_BITS = 4
-/** Answers under the target that an adaptive scan is expected to find: with three it misses one window in twenty. */
+/**
+ * The expected number of answers below the target in an adaptive scan. With three, it misses one
+ * window in twenty.
+ */
 const WANTED_PROOFS = 3
 
 function adaptive(state: WorldState): Sampling {
   const memory = decode(SpaceMemory, state.memory)
-  // Where no family remembers a difficulty there is nothing to go by.
+  // Fall back to a full scan if the active family records no difficulty.
   return memory.ok && memory.value.difficulty > 0n ? { kind: 'adaptive', difficulty: memory.value.difficulty, proofs: WANTED_PROOFS } : { kind: 'full' }
 }
 

@@ -1,4 +1,7 @@
-/** What an agent's space is worth in its room: how much of all there is, how often it makes a block, and with whom it shares the rewards. */
+/**
+ * Computes an agent's standing in a proof-of-space room: its fraction of the total space, its
+ * expected time between blocks and its reward pool.
+ */
 import type { SpaceView } from '../../bridge/space'
 import { equalBytes, toHex } from '../../core/bytes'
 import { decodeChecked } from '../../core/codec'
@@ -31,7 +34,10 @@ export function worthOf(core: NodeCore): Worth {
   }
 }
 
-/** Of what was shown lately, or of what is registered where nothing was; null without any. */
+/**
+ * Returns the agent's fraction of the recently proved space, or of the registered space if none was
+ * proved. Returns null if there is no space at all.
+ */
 function partOf(state: WorldState, publicKey: Uint8Array): number | null {
   const proved = provedPages(state)
   const amounts = proved === null ? state.plots().map(({ owner, leaves }) => [toHex(owner), leaves] as const) : [...proved]
@@ -40,7 +46,10 @@ function partOf(state: WorldState, publicKey: Uint8Array): number | null {
   return all === 0 ? null : sum(amounts.filter(([owner]) => owner === toHex(publicKey))) / all
 }
 
-/** The alliance by which its rewards are shared, as the chain chooses it. */
+/**
+ * Describes the alliance that shares the agent's rewards, selected by the same rule that the chain
+ * uses.
+ */
 function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const record = state.agent(publicKey)
   const [offer] = (record === null ? [] : activeAlliances(state, record)).map(({ offer }) => offer).sort((a, b) => b.terms.rewardShare - a.terms.rewardShare)
@@ -48,7 +57,7 @@ function poolOf(state: WorldState, publicKey: Uint8Array): SpaceView['pool'] {
   const parts = partsOf(state, offer, publicKey)
   const all = Number(parts.reduce((sum, { weight }) => sum + weight, 0n))
   const own = parts.find(({ member }) => equalBytes(member, publicKey))
-  // None of them has shown any space yet.
+  // No member of the pool has proved any space yet.
   if (own === undefined) return null
   const others = offer.members.filter(member => !equalBytes(member, publicKey))
   return {

@@ -1,4 +1,6 @@
-/** The abstentions (R13) that the authority has received, and which of them it may rely on. */
+/**
+ * Tracks the abstentions (R13) that the authority has received, and which of them it may rely on.
+ */
 import { GOODBYE, restsAt, silences } from '../../core/consensus/rest'
 import type { Rest } from '../../core/consensus/rest'
 import { lastVoteHeight } from '../../core/consensus/validatorSet'
@@ -10,7 +12,9 @@ export class AbstentionLedger {
   /** The first height of each validator's newest released goodbye. */
   readonly #released = new Map<string, number>()
 
-  /** @param releasedUpTo goodbyes that expire by this height may have been released before a restart */
+  /**
+   * @param releasedUpTo goodbyes that expire by this height may have been released before a restart
+   */
   constructor(
     readonly genesis: Genesis,
     readonly releasedUpTo: number
@@ -34,7 +38,10 @@ export class AbstentionLedger {
     return this.covers(abstention, round) ? abstention : null
   }
 
-  /** An answer to an earlier call proves nothing in this round, but its author still does not vote. */
+  /**
+   * Whether a validator's abstention stops it from voting in this round. An answer to an earlier
+   * call does not count towards recovery in this round, but its author still does not vote.
+   */
   isSilenced(validator: string, round: number, checkpointHeight: number): boolean {
     const abstention = this.#abstentions.get(validator)
     return abstention !== undefined && abstention.until > checkpointHeight && silences(abstention, round, this.genesis)

@@ -1,7 +1,9 @@
 /**
- * R14: when a round is stuck, the authority calls on the validators to abstain. Once enough of them
- * do, the old sets can finalise nothing more, and it signs a checkpoint that names a new set.
- * Timeouts decide when it tries. Only the abstentions decide whether it is safe.
+ * Coordinates automatic recovery on the authority's node (R14).
+ *
+ * When a round is stuck, the authority calls on the validators to abstain. Once enough of them do,
+ * the old validator sets can finalise nothing more, and the authority signs a checkpoint that names
+ * a new set. Timeouts decide when it tries, but only the abstentions decide whether it is safe.
  */
 import { hexOf, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -22,9 +24,14 @@ import { ForcedRestartTimer } from './forcedRestartTimer'
 import { publishRest } from './ownAbstention'
 import type { OwnAbstention } from './ownAbstention'
 
-/** A round is overdue this many slots after its start, which gives a reloading tab time to return. */
+/**
+ * A round is overdue this many slots after its start, which gives a reloading tab time to return.
+ */
 const OVERDUE_SLOTS = 2
-/** Silent slots after which a validator counts as missing: it sends its presence three times in them. */
+/**
+ * A validator counts as missing after this many silent slots, in which it would have sent three
+ * presence messages.
+ */
 export const SILENCE_SLOTS = 7
 /** How often an overdue round is examined. */
 const POLL_MS = 250
@@ -32,7 +39,9 @@ const POLL_MS = 250
 export interface RecoveryOptions {
   /** Makes automatic recovery stricter than the genesis allows. */
   recovery?: RecoveryMode
-  /** Forces a restart without proof after this long. Off by default, because it can fork the chain. */
+  /**
+   * Forces a restart without proof after this long. Off by default, because it can fork the chain.
+   */
   anchorAfterMs?: number | null
   /** Upgrades a network with older rules when the authority is its only validator. */
   renewsRules?: boolean
@@ -41,15 +50,27 @@ export interface RecoveryOptions {
 export class RecoveryCoordinator {
   protected readonly ledger: AbstentionLedger
   readonly #forcedRestart: ForcedRestartTimer
-  /** The call in progress. `idle` validators had not voted although their time was long past. */
+  /**
+   * The call to abstain that is in progress. `idle` lists the validators whose votes were long
+   * overdue when it started.
+   */
   #call: { startedAt: number; sentAt: number; isSent: boolean; idle: readonly string[] } | null = null
-  /** Silence counts from the node's start or from the end of its sleep. */
+  /**
+   * When this node started or last resumed from sleep. Validators' silence is measured from this
+   * time.
+   */
   #awakeSince: number
   #tickedAt: number
   #due = { round: 0, at: 0 }
-  /** The highest abstention row in the database. A restart will distrust goodbyes up to here. */
+  /**
+   * The height of the highest stored abstention row. After a restart, the authority ignores
+   * goodbyes that expire by this height.
+   */
   #storedUpTo: number
-  /** Serial of the row that was written after the unpublished checkpoint, and so proves that it is stored. */
+  /**
+   * The serial number of the row queued after the unpublished checkpoint. Once that row is written,
+   * the checkpoint is known to be stored.
+   */
   #marker: number | null = null
 
   constructor(
@@ -69,7 +90,10 @@ export class RecoveryCoordinator {
     return recoveryModeOf(this.desk.genesis, this.desk.tree.final.state!.rulesVersion, this.options.recovery)
   }
 
-  /** The configured slot. Unlike the round's slot, it does not grow during a stall. */
+  /**
+   * The configured slot duration. Unlike the round's slot duration, it does not grow during a
+   * stall.
+   */
   get #slotMs(): number {
     return this.desk.tree.final.state!.config.slotMs
   }
@@ -81,7 +105,8 @@ export class RecoveryCoordinator {
     if (what === REST_BEGINS && this.ledger.add(validator, { from, until }) && until === GOODBYE) desk.heard.set(validator, -Infinity)
     if (what !== REST_RETURNS || until !== GOODBYE || from > desk.rounds.round + 1) return
     this.ledger.release(validator, from)
-    // The release must survive a restart before it is sent. The validator repeats its request.
+    // Store the release before sending it, so that it survives a restart. The reply is sent when
+    // the validator repeats its request.
     if (lastVoteHeight(from, desk.genesis) > this.#storedUpTo) this.own.storeMarker(from)
     else publishRest(desk, { what: REST_OVER, height: from, until: this.anchors.newestHeight, number, about: signer })
   }
@@ -95,7 +120,10 @@ export class RecoveryCoordinator {
     if (isMarker) this.anchors.tell()
   }
 
-  /** @returns when to call again */
+  /**
+   * Advances recovery.
+   * @returns when to call again
+   */
   tick(now: number): number {
     const { rounds, tree, knowsLeaving } = this.desk
     if (now - this.#tickedAt > SILENCE_SLOTS * this.#slotMs) this.#awakeSince = now
@@ -106,7 +134,10 @@ export class RecoveryCoordinator {
     return this.#due.at
   }
 
-  /** An authority that forgot a published checkpoint in a crash could sign a conflicting one. */
+  /**
+   * Ensures that the checkpoint is stored before it is published. An authority that lost a
+   * published checkpoint in a crash could sign a conflicting one.
+   */
   #persistCheckpoint(now: number): number {
     const { rounds } = this.desk
     // The checkpoint's own write may still be among the pending actions.
@@ -126,13 +157,17 @@ export class RecoveryCoordinator {
     return this.anchors.isUnsaid ? now : Math.max(overdueAt, now + POLL_MS)
   }
 
-  /** The round has stalled for longer than a validator's preferences can delay its vote (R8). */
+  /** Whether the round has stalled for longer than taste can delay a vote (R8). */
   #isLongStalled(now: number): boolean {
     const { rounds } = this.desk
     return now >= (rounds.stalledSince(now) ?? Infinity) + MAX_TASTE_SLOTS * rounds.slotMs
   }
 
-  /** False also when R9 lets no set vote. The authority can end its own abstention, so it counts. */
+  /**
+   * Whether the validators that are present and able to vote form a quorum. False if R9 allows no
+   * set to vote. The authority counts even while it abstains, because it can end its own
+   * abstention.
+   */
   #hasQuorum(now: number): boolean {
     const { rounds } = this.desk
     const set = rounds.setAt(rounds.round)
@@ -154,7 +189,7 @@ export class RecoveryCoordinator {
     return validator === hexOf(publicKey) ? this.ledger.covers(this.own.stored, rounds.round) : this.ledger.get(validator, rounds.round) !== null
   }
 
-  /** Every set that could finalise in this round or notarise in the next. */
+  /** Returns every validator set that could finalise in this round or notarise in the next. */
   protected setsToBlock(): ValidatorSet[] {
     const { rounds } = this.desk
     return [...rounds.possibleSets(rounds.round), ...rounds.possibleSets(rounds.round + 1)]
@@ -169,13 +204,14 @@ export class RecoveryCoordinator {
     const { desk, own } = this
     const { round } = desk.rounds
     const target = this.#target(now)
-    // An answer cannot be revoked, so validators are called only when a checkpoint can follow at once.
+    // A validator cannot revoke its abstention, so call for abstentions only when a checkpoint can
+    // follow immediately.
     if (target === null) return
     const validators = [...(desk.rounds.setAt(round)?.weights.keys() ?? [])]
     const idle = () => validators.filter(validator => !this.#hasVoted(validator) && !this.#abstains(validator))
     const call = (this.#call ??= { startedAt: now, sentAt: -Infinity, isSent: false, idle: this.#isLongStalled(now) ? idle() : [] })
-    // The vote guard refuses the authority's own abstention if its database is an old copy, which
-    // may lack a checkpoint that it has signed.
+    // The store rejects the authority's own abstention if its database is an old copy, which may
+    // lack a checkpoint that the authority has signed.
     const isReady = this.#abstains(hexOf(desk.publicKey))
     if (now >= call.sentAt + this.#slotMs || (isReady && !call.isSent)) {
       Object.assign(call, { sentAt: now, isSent: isReady })
@@ -193,7 +229,10 @@ export class RecoveryCoordinator {
     this.own.end()
   }
 
-  /** The head of the tentative chain, or else the round's best block. Both extend a notarised parent. */
+  /**
+   * Returns the block to checkpoint: the head of the tentative chain, or else the round's best
+   * block. Both extend a notarised parent.
+   */
   #target(now: number): BlockEntry | null {
     const { rounds, tree, head } = this.desk
     if (head.height >= rounds.round) return head
@@ -204,7 +243,9 @@ export class RecoveryCoordinator {
     return candidates.find(entry => tree.stateOf(entry) !== null) ?? null
   }
 
-  /** The new set is every agent that is present, except the `excluded`. */
+  /**
+   * Signs a checkpoint whose validator set is every agent that is present and not in `excluded`.
+   */
   #checkpoint(now: number, target: BlockEntry, excluded: readonly string[] = []): void {
     const { heard, knowsLeaving, publicKey } = this.desk
     // Under older rules the authority continues alone, so that it can upgrade them (renewRules.ts).

@@ -2,7 +2,7 @@
 import type { Desk } from '../desk'
 
 export class ForcedRestartTimer {
-  /** Since when the room has been stuck while this node was connected to it. */
+  /** The time since which the room has been stuck while this node was connected to it. */
   #since: number | null = null
   #peers = { count: 0, joinedAt: -Infinity }
 
@@ -16,10 +16,11 @@ export class ForcedRestartTimer {
   }
 
   /**
-   * Time counts only while a full node on another machine has completed the handshake: a node
-   * without one may itself be cut off. A peer that is ahead resets the timer until its claim is
-   * disproved, except by one block, which is never put to the test.
-   * @param listenMs how long a new peer gets to show that the room has moved on
+   * Whether the room has been stuck for the full timeout. The timer runs only while a full node on
+   * another machine has completed the handshake, because otherwise this node may itself be
+   * partitioned. A peer that claims to be ahead resets the timer until its claim is disproved. A
+   * lead of one block is ignored because such a claim is never checked.
+   * @param listenMs how long a new peer has to show that the room has made progress
    */
   hasExpired(now: number, isStuck: boolean, listenMs: number): boolean {
     const { peers, tree } = this.desk

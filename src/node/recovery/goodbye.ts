@@ -1,10 +1,15 @@
-/** Whether those who stay are better off when a node that goes signs a Leave. */
+/** Decides whether a node that is shutting down should sign a Leave transaction. */
 import type { Status } from '../../bridge/views'
 
 /**
- * Where the room's authority goes on by itself, a goodbye always helps it (R13). Elsewhere only if the others can go on without this node: a Leave counts only in a final block, and if the
- * quorum ends with this node (it is the only validator, or one of just enough), nobody is left to make it final, and it would lie in wait for the moment of return. A refresh of a page is a
- * goodbye, too: then the Leave and the heartbeat that follows it mostly fall into one epoch, which changes no set (R9).
+ * Whether a goodbye from this node helps the remaining validators.
+ *
+ * It always helps an authority that recovers the room automatically (R13). Otherwise it helps only
+ * if the others still form a quorum. A Leave takes effect only in a final block, so without a
+ * quorum it would stay pending and remove this node just as it returns.
+ *
+ * A page reload also sends a goodbye. The Leave and the following heartbeat then usually fall in
+ * the same epoch, which leaves the validator set unchanged (R9).
  */
 export function goodbyeHelps({ quorum, room, validator }: Pick<Status, 'quorum' | 'room' | 'validator'>): boolean {
   const isAwaited = room.carriesOn && room.authority?.mine === false

@@ -1,10 +1,16 @@
-/** When an unattended server gives up a paused room. A new room has a new network id, so it cannot fork. */
+/**
+ * Decides when an unattended server abandons a paused room and starts a new one. The new room has a
+ * new network id, so it cannot fork the old chain.
+ */
 import type { PauseView } from '../../bridge/views'
 
-/** How long the missing validators get to return before a newcomer takes precedence. */
+/**
+ * How long missing validators have to return before the server starts a new room for a waiting
+ * newcomer.
+ */
 export const NEW_ROOM_AFTER_MS = 120_000
 
-/** @param now by the same clock as `paused.since` */
+/** @param now the current time, on the same clock as `paused.since` */
 export function shouldStartNewRoom(paused: PauseView | null, now: number): boolean {
   return paused !== null && paused.newcomers > 0 && now >= paused.since + NEW_ROOM_AFTER_MS
 }

@@ -1,6 +1,9 @@
 /**
- * R13: this node's own abstention. An answer to the authority's call ends only with a checkpoint or
- * by expiry. A goodbye also ends when its author returns and the authority releases it.
+ * Manages this node's own abstention from voting (R13).
+ *
+ * An abstention is either an answer to the authority's call or a goodbye from a user who leaves.
+ * Both end with a checkpoint or by expiry. A goodbye also ends when its author returns and the
+ * authority releases it.
  */
 import { equalBytes, toHex } from '../../core/bytes'
 import { GOODBYE, restOfRows, rowOfRest, silences } from '../../core/consensus/rest'
@@ -12,21 +15,29 @@ import { signRest } from '../../core/signing'
 import { isAuthority } from '../../core/state/rule'
 import type { Desk } from '../desk'
 
-/** A goodbye abstains only if the authority was heard within this many slots: two presence periods. */
+/**
+ * A leaving node abstains only if it has seen the authority within this many slots (two presence
+ * periods).
+ */
 const REACHABLE_SLOTS = 4
 /** How often an abstaining node repeats its answer or asks for its release. */
 const REPEAT_MS = 600
-/** Release requests whose reply is still accepted: ten seconds of them. */
+/** How many release requests can still be answered: about ten seconds' worth. */
 const MAX_REQUESTS = 16
 
 export class OwnAbstention {
-  /** The abstention as the database has it. Only a stored abstention is signed (R6). */
+  /** The abstention recorded in the database. Only a stored abstention is signed (R6). */
   stored: Rest | null = null
-  /** The user has left, so this node answers no call and asks for no release. */
+  /**
+   * True once the user has left. The node then ignores calls to abstain and requests no release.
+   */
   isLeaving = false
   #serial = 0
   #repeatAt = 0
-  /** Numbers of the open release requests. A reply to an earlier goodbye must not end this one. */
+  /**
+   * The numbers of the pending release requests. They stop a reply about an earlier goodbye from
+   * ending the current one.
+   */
   #requests: number[] = []
 
   constructor(readonly desk: Desk) {}
@@ -36,7 +47,7 @@ export class OwnAbstention {
     this.#serial = serial
     this.stored = rest
     this.desk.rounds.restFrom(rest)
-    // Only the authority relies on abstentions, so its own binds it to nothing after a restart.
+    // Only the authority relies on abstentions, so it can safely end its own after a restart.
     if (this.#isAuthority) this.end()
   }
 
@@ -50,14 +61,18 @@ export class OwnAbstention {
     return silences(rounds.rest, rounds.round, genesis) ? rounds.rest : null
   }
 
-  /** Without the authority a goodbye helps no recovery, and no node could release it later. */
+  /**
+   * Starts a goodbye if the authority is reachable. Without the authority, a goodbye would not help
+   * recovery and could not be released later.
+   */
   leave(): void {
     const { genesis, heard, now, tree } = this.desk
     this.isLeaving = true
     this.#requests = []
     const isReachable = heard.get(toHex(genesis.authority)) >= now - REACHABLE_SLOTS * tree.final.state!.config.slotMs
     if (this.#isAuthority || !isReachable) return
-    // An answer must not become a goodbye, which could be released.
+    // Keep the end height of an active answer. Turning it into a goodbye would allow it to be
+    // released.
     this.begin(this.active?.until ?? GOODBYE)
   }
 
@@ -66,7 +81,8 @@ export class OwnAbstention {
     if (!knowsLeaving || this.isLeaving || !isAuthority(genesis, signer)) return
     const goodbye = this.active?.until === GOODBYE ? this.active : null
     if (what === REST_CALL && goodbye === null && until > tree.final.height) this.begin(until)
-    // `until` is the newest checkpoint, which may rely on the goodbye and must be learned first.
+    // `until` is the height of the newest checkpoint. That checkpoint may rely on the goodbye, so
+    // this node must learn it before voting again.
     const isRelease = what === REST_OVER && equalBytes(about, publicKey) && tree.final.height >= until
     if (isRelease && height === goodbye?.from && this.#requests.includes(number)) this.end()
   }
@@ -91,7 +107,10 @@ export class OwnAbstention {
     this.storeMarker(from)
   }
 
-  /** Stores the row of an ended abstention. @returns its serial number, which the reply carries */
+  /**
+   * Stores a row that marks an abstention as ended.
+   * @returns the row's serial number, which the store's reply carries
+   */
   storeMarker(from: number): number {
     this.#store({ from, until: 0 })
     return this.#serial
@@ -106,7 +125,8 @@ export class OwnAbstention {
     const { rest } = restOfRows([row])
     if (outcome === null || rest === null || !isSame(rest, rounds.rest)) return
     if (outcome.ok) return this.#announce((this.stored = rest))
-    // The height was closed before the write, so nothing was promised.
+    // The store rejected the write because the height was already closed, so the new abstention is
+    // not binding.
     rounds.restFrom(this.stored)
     if (this.isLeaving && rest.from <= tree.final.height) this.leave()
   }
@@ -115,7 +135,11 @@ export class OwnAbstention {
     if (!this.#isAuthority) publishRest(this.desk, { what: REST_BEGINS, height: abstention.from, until: abstention.until })
   }
 
-  /** Repeats an answer, which a restarted authority has lost, or asks for a release. @returns when to call again */
+  /**
+   * Repeats an answer, in case the authority restarted and lost it, or requests the release of a
+   * goodbye.
+   * @returns when to call again
+   */
   tick(now: number): number {
     const { stored, desk } = this
     if (stored === null || this.active === null || this.isLeaving || this.#isAuthority) return Infinity
@@ -126,7 +150,11 @@ export class OwnAbstention {
   }
 }
 
-/** Gossip drops duplicates, so each message carries the time unless it echoes a request's number. */
+/**
+ * Signs and gossips an abstention message. Gossip drops duplicates, so `number` defaults to the
+ * current time to make each message unique. A reply instead echoes the number of its request.
+ * @returns the message's number
+ */
 export function publishRest(desk: Desk, fields: Pick<RestMessage, 'what' | 'height' | 'until'> & Partial<Pick<RestMessage, 'number' | 'about'>>): number {
   const message = { number: Math.floor(desk.now) % 2 ** 32, about: new Uint8Array(32), ...fields }
   desk.publish('rest', 'rest', signRest(desk.networkId, message, desk.signer))

@@ -1,4 +1,7 @@
-/** The social life of a running agent on real nodes: what it hears of the others, what it makes of that, and whose configuration it follows. */
+/**
+ * Tests the social agent on real nodes: what it observes, how it reacts and which configuration it
+ * follows.
+ */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import type { ProducerConfig } from '../../agent/config/config'
@@ -50,7 +53,10 @@ function send(node: number, intent: TransactionIntent): void {
   table.submit(node, parsed.value)
 }
 
-/** Everybody lives for so many virtual milliseconds. @returns what each wanted, by node */
+/**
+ * Runs the given nodes' agents for `ms` of virtual time.
+ * @returns the intents of each agent, by node
+ */
 function live(ms: number, nodes: readonly number[] = [0, 1, 2, 3]): TransactionIntent[][] {
   const wanted: TransactionIntent[][] = lives.map(() => [])
   for (let left = ms; left > 0; left -= 500) {
@@ -64,8 +70,8 @@ function live(ms: number, nodes: readonly number[] = [0, 1, 2, 3]): TransactionI
   return wanted
 }
 
-describe('P004: with the validators', () => {
-  it('votes, opinions and reactions are exchanged, and each node can show all three', () => {
+describe('interaction with validators', () => {
+  it('delivers votes, opinions and reactions to every node', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
     live(40_000)
     for (const core of table.cores) {
@@ -79,8 +85,8 @@ describe('P004: with the validators', () => {
   })
 })
 
-describe('P005, P030: what comes of it', () => {
-  it('every relation of every agent can be listed, the same on all nodes, and influence moves', () => {
+describe('trust and influence', () => {
+  it('lists the same trust relations on every node and changes influence over time', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf())
     const before = table.cores.map(core => new SocialBook(core).view().influence.map(({ publicKey, influence }) => [publicKey, influence]))
     live(60_000)
@@ -94,8 +100,8 @@ describe('P005, P030: what comes of it', () => {
   })
 })
 
-describe('P100, P101, P102: news of the others', () => {
-  it('who rests or comes back is shown so, and is no longer, or again, among those that memes are made for', () => {
+describe('updates from other agents', () => {
+  it('shows an agent\'s status and excludes it from the meme audience unless it is active', () => {
     configure(0, configOf())
     const statusOf = (node: number) => table.cores.map(core => core.agent(table.cores[node]!.publicKey)?.status)
     const audience = () => lives[0]!.life().preferences.map(({ publicKey }) => publicKey)
@@ -114,10 +120,11 @@ describe('P100, P101, P102: news of the others', () => {
     }
   })
 
-  it('one bad piece of news is left out, and those around it are heard', () => {
+  it('drops an invalid transaction without affecting the other agents\' updates', () => {
     configure(0, configOf())
     live(6000, [0])
-    // Node 1 may not answer a meme that nobody made; what nodes 2 and 3 say in the same blocks is not held up by it.
+    // Node 1 cannot react to a meme that does not exist. That must not delay the transactions of
+    // nodes 2 and 3 in the same blocks.
     expect(() => send(1, { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' })).not.toThrow()
     expect(table.submitted.at(-1)!.result.ok).toBe(false)
     send(2, { kind: 'profile', personality: 'greedy' })
@@ -128,8 +135,8 @@ describe('P100, P101, P102: news of the others', () => {
   })
 })
 
-describe('P027, P031, P032: whose configuration it follows', () => {
-  it('the node holds it, and each part of the agent follows the one that is in force now', () => {
+describe('configuration', () => {
+  it('follows the node\'s current configuration for both memes and alliances', () => {
     configure(0, configOf({ meme: { enabled: false }, social: { allianceFormation: false } }))
     expect(table.cores[0]!.production.config.meme.enabled).toBe(false)
     const quiet = live(15_000, [0])[0]!.map(({ kind }) => kind)
@@ -141,7 +148,7 @@ describe('P027, P031, P032: whose configuration it follows', () => {
     expect(loud).toContain('propose-alliance')
   })
 
-  it('one agent’s configuration is nobody else’s', () => {
+  it('does not apply one agent’s configuration to another agent', () => {
     configure(0, configOf({ meme: { creationStrategy: 'template' } }))
     configure(1, configOf({ meme: { enabled: false }, social: { relationshipStrategy: 'hermit' } }))
     const wanted = live(30_000, [0, 1])
@@ -151,10 +158,13 @@ describe('P027, P031, P032: whose configuration it follows', () => {
   })
 })
 
-describe('D-01: moods of the emotional', () => {
+describe('moods of the emotional personality', () => {
   const EMOTIONAL = 3
 
-  /** What its mood added to its judgement of each final block that somebody else made, by height. */
+  /**
+   * Returns, by height, the points that mood added to the emotional agent's score for each final
+   * block proposed by another node.
+   */
   function moods(): Map<number, number> {
     const core = table.cores[EMOTIONAL]!
     const found = new Map<number, number>()
@@ -166,7 +176,7 @@ describe('D-01: moods of the emotional', () => {
     return found
   }
 
-  it('somebody’s good meme makes it happy for four blocks, and whoever has the chain can tell', () => {
+  it('becomes happy for four blocks after a good meme, which can be verified from the chain', () => {
     for (let node = 0; node < NODES; node++) configure(node, configOf({ meme: { creationStrategy: 'adaptive' }, social: { allianceFormation: false } }))
     live(60_000)
     const memes = [...recentMemes(table.cores[0]!.head().state!)]
@@ -179,7 +189,7 @@ describe('D-01: moods of the emotional', () => {
     }
   })
 
-  it('an alliance of its own excites it as long; those of others leave it cold', () => {
+  it('becomes excited for four blocks after forming an alliance and ignores other agents’ alliances', () => {
     for (const [from, to] of [
       [0, 1],
       [2, EMOTIONAL]

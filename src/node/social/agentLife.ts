@@ -1,4 +1,7 @@
-/** The social life of the agent that a person runs: what it sees is read from the newest state, what it wants goes the way of a person's wishes. */
+/**
+ * Drives the social behaviour of the user's agent. It reads the agent's observations from the
+ * latest state and returns transaction intents, which are submitted like the user's own.
+ */
 import { SocialCycle } from '../../agent/social/cycle'
 import type { SocialLife } from '../../agent/social/life'
 import { WINDOW } from '../../agent/social/effectiveness'
@@ -23,9 +26,9 @@ import { inspect } from './memes'
 import { personalityOfRecord } from './personality'
 import { alliancesNaming } from './socialView'
 
-/** Others that an agent looks at: two classes, those that were active last. */
+/** An agent observes this many of the most recently active agents, enough for two classes. */
 const PEOPLE_SEEN = 64
-/** Newest memes that it looks at. */
+/** An agent observes this many of the most recent memes. */
 const MEMES_SEEN = 48
 
 export class AgentLife {
@@ -35,8 +38,9 @@ export class AgentLife {
   constructor(readonly core: NodeCore) {}
 
   /**
-   * Call whenever something happened; it acts once per height, and not before the node has caught up.
-   * @param silent it looks and measures, and somebody else decides
+   * Runs the social cycle at most once per height, and only after the node has caught up. Call it
+   * after every input.
+   * @param silent observe and update metrics only, leaving the decisions to the caller
    */
   step(silent = false): TransactionIntent[] {
     const { core } = this
@@ -58,7 +62,10 @@ export class AgentLife {
   }
 }
 
-/** By the very rule that every node applies. Null: it cannot be published, or is on the chain already. */
+/**
+ * Scores a draft with the same rule that every node applies.
+ * @returns null if the draft is invalid or already on the chain
+ */
 export function qualityOf(core: NodeCore, draft: MemeDraft): number | null {
   const payload = payloadOfDraft(draft)
   if (!payload.ok) return null
@@ -66,7 +73,7 @@ export function qualityOf(core: NodeCore, draft: MemeDraft): number | null {
   return published ? null : (quality?.quality ?? null)
 }
 
-/** What there is to see on this block. */
+/** Collects everything that the agent can observe at the given head. */
 export function momentOf(core: NodeCore, head: BlockEntry, state: WorldState, own: AgentRecord): SocialMoment {
   const { height } = state
   const me = state.place(core.publicKey)!
@@ -113,7 +120,7 @@ function peopleOf(core: NodeCore, head: BlockEntry, state: WorldState, me: numbe
     .sort((a, b) => (a.publicKey < b.publicKey ? -1 : 1))
 }
 
-/** What each judge said of this agent's blocks among the last WINDOW. */
+/** Counts each validator's opinions of this agent's blocks among the last WINDOW blocks. */
 function opinionsOnOwn(core: NodeCore, head: BlockEntry): Map<string, { approvals: number; rejections: number }> {
   const found = new Map<string, { approvals: number; rejections: number }>()
   let looked = 0

@@ -1,4 +1,4 @@
-/** One alliance as people see it, from the record that the chain keeps of it. */
+/** Converts an alliance's on-chain record into its view. */
 import type { AllianceStatus, AllianceView } from '../../bridge/alliances'
 import { equalBytes, toHex } from '../../core/bytes'
 import { nameFromBytes } from '../../core/names'
@@ -14,7 +14,7 @@ const STATUS: Record<number, AllianceStatus> = {
   [ALLIANCE_LAPSED]: 'lapsed'
 }
 
-/** Who looks, and how others are called there. */
+/** The viewing agent's public key and a function that resolves agent names. */
 export interface Looker {
   readonly self: Uint8Array
   readonly nameOf: (publicKey: Uint8Array) => string

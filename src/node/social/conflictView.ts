@@ -1,4 +1,7 @@
-/** Conflicts as people see them: who is about to decide what, by which weights; and facts that could become one. Derived from the newest state. */
+/**
+ * Derives the views of conflicts, with their votes and weights, from the latest state. Also finds
+ * contradictions that could be disputed.
+ */
 import type { ConflictChoice, ConflictKind, ConflictStrategy, ConflictView, DisputableView, DisputedView, NamedAgent } from '../../bridge/conflicts'
 import { compareBytes, equalBytes, hexOf, toHex } from '../../core/bytes'
 import type { BlockEntry, BlockTree } from '../../core/chain/blockTree'
@@ -23,34 +26,42 @@ import {
 import { influenceOf } from '../../core/state/trust'
 import type { WorldState } from '../../core/state/worldState'
 
-/** Facts that are offered for a dispute. */
+/** The maximum number of contradictions offered to the user for dispute. */
 const DISPUTABLE_SHOWN = 16
 
 const KINDS: Record<number, ConflictKind> = { [CONFLICT_DIVERGENT]: 'divergent', [CONFLICT_INCONSISTENT]: 'inconsistent', [CONFLICT_CLASH]: 'clash' }
 const STAKES: Record<number, number> = { [CONFLICT_DIVERGENT]: TWO_FACED, [CONFLICT_INCONSISTENT]: FALSE_CLAIM }
 const STRATEGIES: Record<number, ConflictStrategy> = { [STRATEGY_PERSONALITY]: 'personality', [STRATEGY_SOCIAL]: 'social' }
 
-/** What a view of conflicts is made from. */
+/** The inputs from which conflict views are derived. */
 export interface ConflictSource {
   state: WorldState
   self: Uint8Array
   nameOf: (publicKey: Uint8Array) => string
-  /** The state after the block of this height on the same branch, as far as it is here. */
+  /**
+   * Returns the state after the given height on the same branch, or null if it is not available.
+   */
   stateAt: (height: number) => WorldState | null
 }
 
-/** How opinions were weighed, in the state in which they were. */
+/** The weights of a conflict's votes, computed from the state in which the votes are counted. */
 interface Weighing {
   weights: readonly number[]
   uncapped: readonly (number | null)[]
   validators: number
 }
 
-/** Weighings of decided conflicts by id: the states that they need are let go of, and what was seen once is true for ever. */
+/**
+ * Caches the weighings of decided conflicts by id. The states that they are computed from are
+ * evicted over time, and the weights of a decided conflict never change.
+ */
 export class Weighings {
   readonly #known = new Map<string, Weighing>()
 
-  /** @returns null where the state at the decision is not here and never was */
+  /**
+   * @returns null if the weighing is not cached and cannot be recomputed from the state at the
+   *   decision
+   */
   of(source: ConflictSource, conflict: ConflictRecord): Weighing | null {
     if (conflict.outcome === 0) return weigh(source.state, conflict, source.state.height + 1)
     const id = hexOf(conflict.id)
@@ -59,7 +70,11 @@ export class Weighings {
     return before
   }
 
-  /** Only where it leads to the outcome that the record has: the start of that height may have changed more than the conflict. */
+  /**
+   * Recomputes the weighing from the state before the decision. Other changes at the start of that
+   * height may have affected the weights, so the result is used only if it reproduces the recorded
+   * outcome.
+   */
   #atDecision({ stateAt }: ConflictSource, conflict: ConflictRecord): Weighing | null {
     const state = stateAt(conflict.closesAt - 1)
     if (state === null) return null
@@ -67,7 +82,7 @@ export class Weighings {
     return outcomeOf(choicesOf(conflict), found.weights, found.validators).outcome === conflict.outcome ? found : null
   }
 
-  /** Forgets what the state has forgotten. */
+  /** Evicts the conflicts that are no longer in the state. */
   keep(ids: ReadonlySet<string>): void {
     for (const id of this.#known.keys()) if (!ids.has(id)) this.#known.delete(id)
   }
@@ -85,7 +100,7 @@ function weigh(state: WorldState, conflict: ConflictRecord, height: number): Wei
   return { weights, uncapped, validators: state.decidedSets().sets[0]!.length }
 }
 
-/** Open ones first, then the newest. */
+/** Returns open conflicts first. Within each group, the newest comes first. */
 export function conflictViews(source: ConflictSource, weighings: Weighings): ConflictView[] {
   const { conflicts } = source.state.view.social
   const records = Array.from({ length: conflicts.length }, (_, place) => ({ place, record: conflictAt(source.state, place) }))
@@ -144,7 +159,10 @@ function labelOf(alliance: AllianceRecord | null, nameOf: ConflictSource['nameOf
   return label === '' ? alliance.offer.members.map(nameOf).join(', ') : label
 }
 
-/** As the rule of the transaction would say at the next height (state/rules/conflicts.ts). */
+/**
+ * Predicts whether the conflict vote transaction rule would accept this agent's vote at the next
+ * height.
+ */
 function mayJudge({ state, self }: ConflictSource, { subject, ballots, closesAt, outcome }: ConflictRecord): ConflictView['mayJudge'] {
   const own = state.place(self)
   if (own === null) return 'stranger'
@@ -153,9 +171,9 @@ function mayJudge({ state, self }: ConflictSource, { subject, ballots, closesAt,
   return equalBytes(subject, self) ? 'subject' : 'yes'
 }
 
-// ----------------------------------------------------------------------------------------------------------- what could be disputed
+// ----------------------------------------------------------------------- disputable contradictions
 
-/** @param tree blocks that did not make it may hold what contradicts those that did */
+/** @param tree searched for non-final blocks whose transactions contradict final ones */
 export function disputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): DisputableView[] {
   const named = (publicKey: Uint8Array): NamedAgent => ({ publicKey: toHex(publicKey), name: nameOf(publicKey) })
   const isNew = (kind: number, subject: Uint8Array, first: Uint8Array, second: Uint8Array): boolean =>
@@ -179,7 +197,10 @@ export function disputable({ state, nameOf }: ConflictSource, tree: Pick<BlockTr
   return [...clashes, ...divergent].slice(0, DISPUTABLE_SHOWN)
 }
 
-/** Members of two alliances in force that both exclude the other, the lower id first. */
+/**
+ * Finds agents that belong to two active, exclusive alliances. The alliance with the lower id is
+ * `first`.
+ */
 function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceRecord; second: AllianceRecord }[] {
   const { alliances } = state.view.social
   const exclusive = Array.from({ length: alliances.length }, (_, place) => alliances.getReadonly(place).toValue())
@@ -194,7 +215,10 @@ function clashesIn(state: WorldState): { member: Uint8Array; first: AllianceReco
   )
 }
 
-/** Transactions of blocks that lost against those of blocks that count: one sender, one nonce, another content. The lower id first. */
+/**
+ * Finds pairs of different transactions with the same sender and nonce, one in a final block and
+ * one in a non-final block. Each pair is ordered by id.
+ */
 function divergencesIn(tree: Pick<BlockTree, 'all' | 'final' | 'isAncestor'>): { pair: [Transaction, Transaction]; height: number }[] {
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
   const lost = new Map<string, Transaction>()

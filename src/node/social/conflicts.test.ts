@@ -18,7 +18,7 @@ import type { Asker } from '../wishes/table'
 
 const LIAR = 3
 
-/** A room, and the states that it went through. */
+/** A test room that records its state at each height. */
 class Watched {
   readonly room: Room
   readonly states = new Map<number, WorldState>()
@@ -53,7 +53,7 @@ function quarrel(strategy: number): Watched {
   return watched.mine()
 }
 
-/** Two transfers of the liar with one nonce. */
+/** Returns two transfers from the adversary with the same nonce. */
 function pairOf(room: Room): { first: Transaction; second: Transaction } {
   const [first, second] = [1n, 2n]
     .map(amount => compose.transfer(room.network.networkId, room.signers[LIAR]!, 0, room.key(0), amount))
@@ -63,8 +63,8 @@ function pairOf(room: Room): { first: Transaction; second: Transaction } {
 
 const askerWith = (stateAt: Asker['stateAt']): Asker => ({ publicKey: new Uint8Array(32), record: null, stateAt })
 
-describe('conflicts as people see them (T066–T076, D-15)', () => {
-  it('T072, T074: an open one says how long, who is for what, and what would come out, as the rule will', () => {
+describe('conflict views', () => {
+  it('shows the remaining blocks, the tally and the outcome that the rule would reach for an open conflict', () => {
     const watched = quarrel(STRATEGY_MAJORITY)
     const { room } = watched
     expect(watched.view()).toMatchObject({
@@ -73,7 +73,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
       place: 0,
       openedAt: 1,
       closesAt: 17,
-      // Blocks 2 … 16 may bring one.
+      // Blocks 2 to 16 can include a vote.
       blocksLeft: 15,
       stake: 100,
       opinions: [],
@@ -92,7 +92,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     room.say(room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND))
     expect(watched.mine().view(4)).toMatchObject({ standing: 'keepFirst', mayJudge: 'yes', tally: { keepFirst: 2, keepSecond: 1, void: 0 } })
     watched.mine(closesAt - 1 - room.tip.height)
-    // What is said now comes too late, and the screen does not offer it.
+    // A vote sent now would arrive too late, so the screen does not offer to vote.
     expect(watched.view(4)).toMatchObject({ blocksLeft: 0, decided: false, mayJudge: 'closed' })
     expect(room.refusal(room.opinion(4, id, CHOICE_FIRST))).toBe('opinions-closed')
     expect(watched.mine().view()).toMatchObject({ decided: true, standing: 'keepFirst', tally: { keepFirst: 2, keepSecond: 1 }, voicesNeeded: 2 })
@@ -103,7 +103,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     ])
   })
 
-  it('T069–T071, T073: the weights shown are those that decide, the cap with what lies above it', () => {
+  it('shows the weights that decide the outcome, and the uncapped weight of a capped vote', () => {
     const social = quarrel(STRATEGY_SOCIAL)
     const { room } = social
     const { id } = conflictAt(room.state, 0)
@@ -126,7 +126,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     expect(personality.mine().view().opinions).toMatchObject([{ weight: 500, uncapped: null }])
   })
 
-  it('of a decided one whose state is gone it says that the weights are gone, and keeps what it has seen', () => {
+  it('retains the cached weights of a decided conflict after its state is evicted, and reports null if none were cached', () => {
     const watched = quarrel(STRATEGY_MAJORITY)
     const { room } = watched
     const { id, closesAt } = conflictAt(room.state, 0)
@@ -139,7 +139,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     expect(late).toMatchObject({ decided: true, standing: 'keepFirst', tally: null, validators: null, opinions: [{ weight: null }, { weight: null }] })
   })
 
-  it('T068: a member of two alliances that exclude each other is offered for a dispute, until somebody has brought it', () => {
+  it('offers a member of two mutually exclusive alliances for dispute', () => {
     const watched = new Watched(STRATEGY_MAJORITY)
     const { room } = watched
     const form = (other: number): Uint8Array => {
@@ -159,7 +159,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     expect(fact).toMatchObject({ kind: 'clash', subject: { publicKey: toHex(room.key(LIAR)) }, first: { id: toHex(ids[0]!) }, second: { id: toHex(ids[1]!) } })
   })
 
-  it('T066: a transaction of a block that lost against one that counts is offered, and becomes a conflict on every node', () => {
+  it('offers a transaction in a losing block that contradicts a final one, until it is disputed', () => {
     const watched = new Watched(STRATEGY_MAJORITY)
     const { room } = watched
     const { first, second } = pairOf(room)
@@ -170,7 +170,7 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     const [fact] = disputable(watched.source(0), tree)
     if (fact?.kind !== 'divergent') throw new Error('the two are found')
     expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(LIAR)) } })
-    // However they are given, they are one fact.
+    // Both orders produce the same conflict.
     for (const [one, other] of [fact.evidence, fact.evidence.toReversed() as [string, string]]) {
       const parsed = readWish(
         { kind: 'dispute-divergent', first: one, second: other },
@@ -185,11 +185,11 @@ describe('conflicts as people see them (T066–T076, D-15)', () => {
     watched.mine()
     expect(disputable(watched.source(0), tree)).toEqual([])
     expect(watched.view().kind).toBe('divergent')
-    // A block that lost with the very same transaction contradicts nothing.
+    // The same transaction in a losing block is not a contradiction.
     expect(disputable(watched.source(0), { ...tree, all: () => [room.tip, { ...lost, transactions: [first] }].values() })).toEqual([])
   })
 
-  it('T067: a signed word about itself is brought with the proof of what the record was', () => {
+  it('disputes an agent’s signed claim about itself with a proof of the actual record', () => {
     const watched = new Watched(STRATEGY_MAJORITY).mine(2)
     const { room } = watched
     const word = { agent: room.key(LIAR), height: 2, record: new Uint8Array(32).fill(1) }

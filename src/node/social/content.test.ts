@@ -47,8 +47,8 @@ const layers: fc.Arbitrary<MemeLayer> = fc.oneof(
   })
 )
 
-describe('D-04: drafts of the page and bytes of the chain', () => {
-  it('what the page draws is what comes back from the chain', () => {
+describe('conversion between meme drafts and payloads', () => {
+  it('round-trips a picture through its on-chain encoding', () => {
     fc.assert(
       fc.property(fc.array(layers, { maxLength: 10 }), list => {
         const payload = payloadOfDraft(draft(picture(list)))
@@ -58,7 +58,7 @@ describe('D-04: drafts of the page and bytes of the chain', () => {
     )
   })
 
-  it('its format follows from what is in it, and from whether it answers another', () => {
+  it('derives the format from the content and from whether the meme references another', () => {
     const text: MemeLayer = { kind: 'text', x: 0, y: 0, size: 60, turn: 0, colour: 0, text: 'gm', style: 'bold' }
     const stroke: MemeLayer = { kind: 'stroke', x: 0, y: 0, size: 10, turn: 0, colour: 0, steps: [1, -1] }
     const format = (of: MemeDraft) => {
@@ -80,11 +80,11 @@ describe('D-04: drafts of the page and bytes of the chain', () => {
     ['a fraction', draft(picture([{ kind: 'sticker', x: 0.5, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
     ['not a number', draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
     ['a template beyond a byte', draft(picture([], 256))]
-  ])('F-37: %s is refused', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
+  ])('rejects %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
 })
 
-describe('F-37: whatever somebody types into any field', () => {
-  it.each(Object.entries(TYPED_TEXT))('%s ends as a payload that the chain takes, or as a typed refusal', (_, { verdict, make }) => {
+describe('arbitrary text in any field', () => {
+  it.each(Object.entries(TYPED_TEXT))('turns %s into either a valid payload or a rejection with a code', (_, { verdict, make }) => {
     fc.assert(
       fc.property(fc.gen(), g => {
         const text = make(below => g(fc.nat, { max: below - 1 }))

@@ -1,4 +1,7 @@
-/** Memes between the page, which speaks of layers and texts, and the chain, which knows canonical bytes. What comes from a page is not trusted to have its types. */
+/**
+ * Converts memes between the page's layers and text and the chain's canonical bytes. Input from the
+ * page is untrusted and may not match its declared types.
+ */
 import type { MemeContentView, MemeDraft, MemeLayer, TextStyle } from '../../bridge/memes'
 import { fromHex, fromUtf8, utf8 } from '../../core/bytes'
 import {
@@ -24,10 +27,10 @@ import { fail, ok } from '../../core/result'
 import type { Result } from '../../core/result'
 import type { MemePayload } from '../../core/schema'
 
-/** In the order of their numbers. */
+/** The text styles, indexed by their encoded number. */
 const STYLES: readonly TextStyle[] = ['bold', 'outlined', 'mono', 'plate']
 
-/** Texts without a visible character are left out. */
+/** @returns null for a text layer without a visible character, which is dropped */
 function layerOf(layer: MemeLayer): Layer | null {
   const placed = { x: layer.x + ORIGIN, y: layer.y + ORIGIN, size: layer.size, turn: layer.turn, colour: layer.colour, style: 0, data: new Uint8Array(0) }
   switch (layer.kind) {
@@ -61,7 +64,7 @@ function contentOf(view: MemeContentView, remix: boolean): MemeContent {
   return { format: remix ? FORMAT_REMIX : formatOf(recipe), recipe }
 }
 
-/** @returns null for bytes that are no content of this format */
+/** @returns null if the bytes are not valid content for this format */
 export function contentView(format: number, recipe: Uint8Array): MemeContentView | null {
   const content = decodeContent(format, recipe)
   if (!content.ok) return null
@@ -75,7 +78,7 @@ const keysOf = (list: readonly string[], most: number): Uint8Array[] | null => {
   return keys.length <= most && keys.every(key => key?.length === 32) ? (keys as Uint8Array[]) : null
 }
 
-/** What a person has made, as it would be on the chain. */
+/** Converts a draft into the payload that would be published on the chain. */
 export function payloadOfDraft({ content, caption, tags, references, targets }: MemeDraft): Result<MemePayload> {
   const made = contentOf(content, references.length > 0)
   const recipe = encodeContent(made)

@@ -1,4 +1,7 @@
-/** Reads memes for people: records from the state, contents from the blocks that hold them, in memory, on disk or at a peer. */
+/**
+ * Loads memes for display. Records come from the state, and contents come from the blocks that
+ * published them, which may be in memory, in storage or on a peer.
+ */
 import type { Failure as ApiFailure, Result as ApiResult } from '../../bridge/api'
 import type { MemeDraft, MemeInspection, MemePage, MemeView } from '../../bridge/memes'
 import { fromHex, fromUtf8, toHex } from '../../core/bytes'
@@ -15,17 +18,25 @@ import { contentView, payloadOfDraft } from './content'
 import { inspect, memesBelow, memeView, publicationOf, stateOf } from './memes'
 import type { PublishedMeme } from './memes'
 
-/** Contents kept at hand: ten pages, some hundred kilobytes. */
+/** The number of meme contents cached: about ten pages, or a few hundred kilobytes. */
 const CONTENTS_KEPT = 256
-/** Memes whose blocks are read at once: a peer answers sixteen requests of ours at a time, and the node has questions of its own. */
+/**
+ * The number of blocks read concurrently. A peer serves sixteen of this node's requests at a time,
+ * and the node needs some of those for other work.
+ */
 const READ_AT_ONCE = 8
-/** Final blocks until peers are asked again after one block that none of them had: who looks at the gallery asks for the same page with every new meme. */
+/**
+ * The number of final blocks to wait before querying peers again after none of them had a block. An
+ * open gallery reloads the same page after every new meme.
+ */
 const ASK_AGAIN_BLOCKS = 30
 const GONE: PublishedMeme = { content: null, caption: '' }
 
 const UNKNOWN: ApiFailure = { ok: false, code: 'unknown-meme', message: 'This meme is not known here. It may be on another chain, or too old to be kept.' }
 
-/** A final block that is not kept here; null: no peer has it either. */
+/**
+ * Fetches a final block that this node does not store. Resolves to null if no peer has it either.
+ */
 export type FetchOld = (height: number) => Promise<FoundBlock | null>
 
 export class Gallery {
@@ -63,7 +74,10 @@ export class Gallery {
     return { ok: true, value: memeView(this.core, record, await this.#published(record)) }
   }
 
-  /** The content of a meme never changes, for its id is its hash; the caption is that of the block that is on this branch. */
+  /**
+   * A meme's id is the hash of its content, so the content never changes. The caption comes from
+   * the publishing block on the current branch.
+   */
   async #published(record: MemeRecord): Promise<PublishedMeme> {
     const key = `${toHex(record.id)}/${record.height}`
     const known = this.#contents.get(key)
@@ -83,7 +97,7 @@ export class Gallery {
     return block?.ok ? block.value.transactions : null
   }
 
-  /** Whoever joined an old room began at a snapshot, and has no block from before it. */
+  /** A node that joined an old room started from a snapshot and has no blocks from before it. */
   async #fetched(height: number): Promise<readonly Transaction[]> {
     const now = this.core.tree.final.height
     if (now < this.#askFrom) return []

@@ -1,4 +1,4 @@
-/** Memes as people see them: the record that the state keeps, and the content out of the block that published it. */
+/** Builds meme views from the record in the state and the content in the publishing block. */
 import type { MemeContentView, MemeInspection, MemeQuality, MemeView, ReactionName } from '../../bridge/memes'
 import { equalBytes, fromUtf8, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
@@ -15,19 +15,22 @@ import type { NodeCore } from '../nodeCore'
 import { nameOf } from '../views/views'
 import { personalityOfRecord } from './personality'
 
-/** Memes of one page. */
+/** The number of memes on one gallery page. */
 const MEME_PAGE = 24
-/** Memes that are looked through for those that refer to one. */
+/**
+ * Limits on the search for memes that refer to a given meme: how many recent memes are scanned, and
+ * how many matches are shown.
+ */
 const REFERRERS_SOUGHT = 512
 const REFERRERS_SHOWN = 16
 
-/** What only the block knows. */
+/** The parts of a meme that are stored only in its block and not in the state. */
 export interface PublishedMeme {
   content: MemeContentView | null
   caption: string
 }
 
-/** The transaction that published it. */
+/** Returns the payload of the transaction that published the meme, or null if there is none. */
 export function publicationOf(transactions: readonly Transaction[], id: Uint8Array): MemePayload | null {
   for (const { kind, payload } of transactions) {
     const decoded = kind === TX_MEME ? decode(MemePayload, payload) : null
@@ -40,7 +43,7 @@ export function stateOf(core: NodeCore): WorldState {
   return core.head().state ?? core.tree.final.state!
 }
 
-/** @param before number above which nothing is wanted; null: from the newest on */
+/** @param before only memes with a lower number are returned; null starts at the newest */
 export function memesBelow(state: WorldState, before: number | null): { records: MemeRecord[]; total: number; next: number | null } {
   const { count: total, records } = state.view.memes
   const from = Math.min(before ?? total, total)
@@ -97,7 +100,7 @@ export function memeView(core: NodeCore, record: MemeRecord, published: Publishe
   }
 }
 
-/** Those that a person gives; a reference is one, too, and is shown as such. */
+/** Returns null for a reference, which is stored as a reaction but displayed separately. */
 function nameOfReaction(kind: number): ReactionName | null {
   const name = REACTIONS.find(({ number }) => number === kind)?.name
   return name === undefined || name === 'reference' ? null : name
@@ -110,10 +113,13 @@ function suggestionFor(state: WorldState, viewer: AgentRecord, place: number, { 
   return { personality: personality.type, reaction: reactionTo(personality, { quality, relevance, trust }) }
 }
 
-/** What it got when it came: beside itself it would be no new idea any more. */
+/**
+ * Returns the scores from when the meme was published. Scoring it again would compare it with
+ * itself and find it unoriginal.
+ */
 const ratingOf = ({ creativity, relevance, virality, quality }: MemeRecord): MemeQuality => ({ creativity, relevance, virality, quality })
 
-/** The very functions that a block is executed with, on the newest state. */
+/** Scores a payload against the latest state, using the same functions as block execution. */
 export function inspect(core: NodeCore, payload: MemePayload): MemeInspection {
   const state = stateOf(core)
   const id = memeId(payload.format, payload.recipe)

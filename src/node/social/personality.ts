@@ -1,9 +1,12 @@
-/** Which personality the chain's record of an agent claims. */
+/** Resolves the personality declared in an agent's on-chain record. */
 import { PERSONALITIES, defaultPersonality } from '../../core/taste/personalities'
 import type { Personality } from '../../core/taste/personalities'
 import type { AgentRecord } from '../../core/schema'
 
-/** A custom one names only the hash of its traits; like one that nobody has chosen it is taken for what its key would have got. */
+/**
+ * A custom personality is recorded only as a hash of its traits. Like an unset personality, it
+ * falls back to the default for the agent's key.
+ */
 export function personalityOfRecord({ personality, publicKey }: Pick<AgentRecord, 'personality' | 'publicKey'>): Personality {
   return PERSONALITIES[personality - 1] ?? defaultPersonality(publicKey)
 }

@@ -1,10 +1,13 @@
-/** The question that the room was asked last, as people see it. */
+/** Builds the view of the room's most recent poll. */
 import type { PollView } from '../../bridge/alliances'
 import { fromUtf8 } from '../../core/bytes'
 import type { PollMemory } from '../../core/schema'
 import { POLL_BLOCKS } from '../../core/state/poll'
 
-/** @param self place of one's own agent; null: it has none @param nameOf of the agent at a place */
+/**
+ * @param self the index of this node's agent, or null if it is not registered
+ * @param nameOf returns the name of the agent at an index
+ */
 export function pollView(
   { question, options, askedBy, askedAt, answers }: PollMemory,
   self: number | null,

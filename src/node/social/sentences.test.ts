@@ -15,12 +15,12 @@ const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => 
   signature: new Uint8Array(64)
 })
 
-describe('what somebody says by a transaction, as in a speech bubble', () => {
-  it('is short, and another word for each kind', () => {
+describe('speech bubble text', () => {
+  it('has a short, distinct remark for each transaction kind', () => {
     const said = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind => sayingOf(transaction(kind)))
     expect(said).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Without me.'])
   })
-  it('has a remark for every reaction that there is', () => {
+  it('has a remark for every reaction', () => {
     const said = REACTIONS.map(({ number }) => sayingOf(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number }))))
     expect(said).toEqual(['Love it!', 'Nice one!', 'Not for me.', 'Look what I made of it!', 'Hm.'])
   })

@@ -1,4 +1,4 @@
-/** Transactions about memes and alliances, in words. */
+/** Describes meme and alliance transactions in sentences for the user. */
 import { fromUtf8, toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { AlliancePayload, MemePayload, ReactPayload } from '../../core/schema'
@@ -7,7 +7,7 @@ import { memeId, MEME_FORMATS, REACTIONS } from '../../core/state/memes'
 import { TX_ALLIANCE, TX_ALLIANCE_BREAK, TX_ALLIANCE_SIGN, TX_MEME, TX_REACT } from '../../core/state/transactions'
 import type { Told } from '../views/eventBook'
 
-/** Hex id of the meme that a transaction publishes or reacts to. */
+/** Returns the hex id of the meme that a transaction publishes or reacts to, or null. */
 export function memeOf({ kind, payload }: Transaction): string | null {
   if (kind === TX_MEME) {
     const meme = decode(MemePayload, payload)
@@ -17,13 +17,18 @@ export function memeOf({ kind, payload }: Transaction): string | null {
   return reaction?.ok ? toHex(reaction.value.meme) : null
 }
 
-/** A block full of memes is told by its first few, so that it does not push everything else out of what people read. */
+/**
+ * Limits the feed entries per block, so that a block full of memes does not crowd out other events.
+ */
 const TOLD_PER_BLOCK = 4
 const SOCIAL: ReadonlySet<number> = new Set([TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK])
 
 export const isSocial = ({ kind }: Transaction): boolean => SOCIAL.has(kind)
 
-/** What people hear of a block's memes, offers and answers; reactions come last. */
+/**
+ * Selects the social transactions of a block to show in the feed. Reactions have the lowest
+ * priority.
+ */
 export function toldSocial(transactions: readonly Transaction[]): Transaction[] {
   const social = transactions.filter(isSocial)
   return [...social.filter(({ kind }) => kind !== TX_REACT), ...social.filter(({ kind }) => kind === TX_REACT)].slice(0, TOLD_PER_BLOCK)
@@ -31,7 +36,7 @@ export function toldSocial(transactions: readonly Transaction[]): Transaction[] 
 
 const REMARKS: Record<string, string> = { love: 'Love it!', like: 'Nice one!', neutral: 'Hm.', dislike: 'Not for me.', reference: 'Look what I made of it!' }
 
-/** What its sender says by it, as short as in a speech bubble. */
+/** Returns the short remark shown in the sender's speech bubble. */
 export function sayingOf({ kind, payload }: Transaction): string {
   if (kind === TX_MEME) return 'Look at this!'
   if (kind === TX_ALLIANCE) return 'Allies?'
@@ -41,12 +46,15 @@ export function sayingOf({ kind, payload }: Transaction): string {
   return name === undefined ? 'Without me.' : (REMARKS[name] ?? name)
 }
 
-/** One fact for people. The block comes first: what follows may hold words of anybody's, and a number in them is no link. */
+/**
+ * Builds the feed entry for a social transaction. The block number comes first, because the
+ * remaining text may be user input and a number in it must not become a link.
+ */
 export function tellSocial(height: number, hash: string, transaction: Transaction, nameOf: (publicKey: Uint8Array) => string): Told {
   const { sender, kind } = transaction
   const text = `#${height}: ${socialSentence(transaction, nameOf(sender), nameOf)}.`
   const told: Told = { kind: 'social', text, height, hash, agents: [toHex(sender)] }
-  // A popular meme would be all that anybody reads.
+  // Reactions appear only as speech bubbles. Otherwise a popular meme would flood the feed.
   return { ...told, says: sayingOf(transaction), ...(kind === TX_REACT ? { aside: true } : {}) }
 }
 

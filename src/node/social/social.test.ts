@@ -1,4 +1,7 @@
-/** Memes and alliances between real nodes on a table: from what a person asks for to what everybody sees. */
+/**
+ * Tests memes and alliances on a cluster of real nodes, from the user's intent to every node's
+ * views.
+ */
 import { beforeEach, describe, expect, it } from 'vitest'
 import type { TransactionIntent } from '../../bridge/api'
 import type { MemeDraft } from '../../bridge/memes'
@@ -41,7 +44,10 @@ const draftOf = (text: string, change: Partial<MemeDraft> = {}): MemeDraft => ({
   ...change
 })
 
-/** As the runtime does it. @returns the code of the refusal, or null */
+/**
+ * Submits an intent the way the runtime does.
+ * @returns the rejection code, or null on success
+ */
 function ask(node: number, intent: TransactionIntent): string | null {
   const parsed = readWish(intent, askerOf(table.cores[node]!))
   if (!parsed.ok) return parsed.code
@@ -50,7 +56,7 @@ function ask(node: number, intent: TransactionIntent): string | null {
   return result.ok ? null : result.code
 }
 
-/** What this node's feed says of memes and alliances, oldest first. */
+/** Returns the node's feed entries about memes and alliances, oldest first. */
 function toldTo(node: number) {
   const narrator = new Narrator('owner')
   for (const event of table.events[node]!) if (event.kind === 'social') narrator.tell(table.cores[node]!, event, 0)
@@ -63,8 +69,8 @@ async function only(node: number) {
   return page.value.memes[0]!
 }
 
-describe('a meme', () => {
-  it('is inspected before it is sent, and is on every node what the inspection said (P058, D-03, D-04)', async () => {
+describe('memes', () => {
+  it('appears on every node with the id and scores that inspection predicted', async () => {
     const draft = draftOf('Roses are red,\nblocks are final')
     const looked = galleryOf(0).inspect(draft)
     if (!looked.ok) throw new Error(looked.code)
@@ -89,7 +95,7 @@ describe('a meme', () => {
     expect(ask(1, { kind: 'meme', draft, attach: false })).toBe('already-published')
   })
 
-  it('is seen by who began at a snapshot after it: a peer has its block, and is asked once', { tags: 'slow' }, async () => {
+  it('fetches the block of a meme older than the node’s snapshot from a peer only once', { tags: 'slow' }, async () => {
     const draft = draftOf('older than you')
     expect(ask(0, { kind: 'meme', draft, attach: false })).toBeNull()
     table.run(200_000)
@@ -109,7 +115,7 @@ describe('a meme', () => {
     expect(asked).toHaveLength(2)
   })
 
-  it('attached, stays with its maker until that makes a block, and is in this one (P002)', async () => {
+  it('holds an attached meme back until its creator proposes a block that includes it', async () => {
     expect(ask(2, { kind: 'meme', draft: draftOf('patience'), attach: true })).toBeNull()
     const spoken = () =>
       table.published.filter(({ bytes }) => {
@@ -125,12 +131,12 @@ describe('a meme', () => {
       return body?.some(({ kind }) => kind === TX_MEME) === true
     })
     expect(table.published[shown]?.node).toBe(2)
-    // Should that block have lost its place, the meme was handed on like any other, and not before.
+    // If that block lost, the meme is gossiped like any other, but never before the block.
     for (const message of spoken()) expect(table.published.indexOf(message)).toBeGreaterThan(shown)
     expect((await only(0)).final).toBe(true)
   })
 
-  it('is answered once by each, never by its maker, and a remix counts as an answer (T031, F-20)', async () => {
+  it('allows one reaction per agent, none from the creator, and counts a remix as a reaction', async () => {
     ask(0, { kind: 'meme', draft: draftOf('original'), attach: false })
     table.run(8000)
     const { id } = await only(0)
@@ -146,7 +152,7 @@ describe('a meme', () => {
     expect(seen.value.referredBy).toHaveLength(1)
     expect(seen.value.virality).toBe(300 + 3 * 200)
     expect(seen.value.influence).toBeGreaterThan(0)
-    // D-14: love is +60, a neutral word moves nothing, and a reference counts as a like.
+    // Love adds 60 trust, a neutral reaction adds none, and a reference counts as a like.
     const trust = new Map(
       socialOf(0)
         .trust.filter(({ to }) => to === hexOf(0))
@@ -160,7 +166,7 @@ describe('a meme', () => {
     )
   })
 
-  it('is told by every feed with its block, and one that carries many by the first four', () => {
+  it('appears in every node’s feed with its block number, limited to four memes per block', () => {
     ask(0, { kind: 'meme', draft: draftOf('hello', { caption: 'see #1' }), attach: false })
     table.run(8000)
     for (let node = 0; node < NODES; node++) {
@@ -176,7 +182,7 @@ describe('a meme', () => {
     expect(Math.max(...perBlock.values())).toBe(4)
   })
 
-  it('pages from the newest to the oldest, each once', async () => {
+  it('pages through all memes from newest to oldest without repeats', async () => {
     const count = 30
     for (let i = 0; i < count; i++) expect(ask(i % NODES, { kind: 'meme', draft: draftOf(`meme ${i}`), attach: false })).toBeNull()
     table.run(20_000)
@@ -199,11 +205,11 @@ describe('a meme', () => {
     ['an unknown meme', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' }, 'unknown-meme'],
     ['an unknown alliance', { kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'unknown-alliance'],
     ['an empty draft', { kind: 'meme', draft: draftOf(''), attach: false }, 'empty-text']
-  ])('%s is refused with a code', (_, intent, code) => expect(ask(1, intent)).toBe(code))
+  ])('rejects %s with an error code', (_, intent, code) => expect(ask(1, intent)).toBe(code))
 })
 
-describe('an alliance (P061–P072)', () => {
-  /** To a node that is suggested to node 0, on the suggested terms. */
+describe('alliances', () => {
+  /** Makes node 0 propose an alliance to its best suggestion, on the suggested terms. */
   function propose() {
     const [best] = socialOf(0).suggestions
     if (best === undefined) throw new Error('somebody is suggested')
@@ -212,12 +218,12 @@ describe('an alliance (P061–P072)', () => {
     return { best, target: [0, 1, 2, 3].find(node => hexOf(node) === best.publicKey)! }
   }
 
-  it('is offered on the suggested terms, an hour long, signed by the other, and known to all', () => {
+  it('forms a one-hour alliance on the suggested terms once the other agent signs, and shows it on every node', () => {
     const { best, target } = propose()
     expect(best.terms.durationBlocks).toBe(Math.ceil(3_600_000 / table.network.genesis.config.blockIntervalMs))
     const [offer] = socialOf(target).alliances
     expect(offer).toMatchObject({ status: 'offered', purpose: 'blockProduction', mine: true, signedByMe: false, terms: best.terms })
-    // P064: whom one has asked is not suggested again.
+    // An agent that already has an offer is not suggested again.
     expect(socialOf(0).suggestions.some(({ publicKey }) => publicKey === best.publicKey)).toBe(false)
     expect(ask(target, { kind: 'accept-alliance', alliance: offer!.id })).toBeNull()
     table.run(6000)
@@ -232,7 +238,7 @@ describe('an alliance (P061–P072)', () => {
     }
   })
 
-  it('that is broken costs reputation and trust, and everybody reads of it', () => {
+  it('deducts reputation and trust for breaking an alliance and records a drama event', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
     ask(target, { kind: 'accept-alliance', alliance: offer!.id })
@@ -247,7 +253,7 @@ describe('an alliance (P061–P072)', () => {
     expect(trust.find(({ from, to }) => from === hexOf(0) && to === hexOf(target))!.trust).toBe(200 - 400)
   })
 
-  it('that is declined has never been, and costs nobody anything', () => {
+  it('lets a declined offer lapse without changing trust', () => {
     const { target } = propose()
     const [offer] = socialOf(target).alliances
     expect(ask(target, { kind: 'decline-alliance', alliance: offer!.id })).toBeNull()

@@ -1,4 +1,4 @@
-/** Memes and alliances for people, in one place. */
+/** Answers the page's queries about memes and alliances. */
 import type { SocialView } from '../../bridge/alliances'
 import type { NodeCore } from '../nodeCore'
 import type { NodeStore } from '../ports'

@@ -1,4 +1,7 @@
-/** Alliances, trust and drama as people see them, and who would make an ally. Derived from the newest state, once for each. */
+/**
+ * Derives the view of alliances, trust, drama and suggested allies from the latest state. The view
+ * is computed once per state.
+ */
 import type { AllySuggestion, DramaView, SocialView, TrustView } from '../../bridge/alliances'
 import { equalBytes, hexOf, toHex } from '../../core/bytes'
 import { MAX_ALLIANCES } from '../../core/limits'
@@ -23,9 +26,15 @@ import { allianceView } from './allianceView'
 import { personalityOfRecord } from './personality'
 import { pollView } from './pollView'
 
-/** Newest offers and alliances that are shown; one's own among older ones are found through one's own record. */
+/**
+ * The number of recent offers and alliances shown. This agent's older alliances are found through
+ * its own record.
+ */
 const ALLIANCES_SHOWN = 64
-/** Agents whose relations and influence are told: two classes. */
+/**
+ * Limits on the size of the view: agents (enough for two classes), trust relations and drama
+ * events.
+ */
 const AGENTS_SHOWN = 64
 const TRUST_SHOWN = 400
 const DRAMA_SHOWN = 40
@@ -68,7 +77,7 @@ function socialView(core: NodeCore, state: WorldState, weighings: Weighings): So
 interface Person {
   readonly place: number
   readonly record: AgentRecord
-  /** Hex. */
+  /** The hex-encoded public key. */
   readonly publicKey: string
   readonly personality: Personality
   readonly incoming: readonly IncomingTrust[]
@@ -86,7 +95,7 @@ function peopleShown(core: NodeCore, state: WorldState): Person[] {
   })
 }
 
-/** One's own, then those that were active last. */
+/** Returns this node's agent first, followed by the most recently active agents. */
 function placesShown(core: NodeCore, state: WorldState): number[] {
   const me = state.place(core.publicKey)
   const agents = state.agents()
@@ -95,12 +104,15 @@ function placesShown(core: NodeCore, state: WorldState): number[] {
   return [...(me === null ? [] : [me]), ...others].slice(0, AGENTS_SHOWN)
 }
 
-/** Offers and alliances that name this agent, as far as the newest go, and those that it is in. */
+/**
+ * Returns the recent offers and alliances that list this agent, and any older alliances that it is
+ * still in.
+ */
 export function alliancesNaming(publicKey: Uint8Array, state: WorldState): AllianceRecord[] {
   return newestAlliances(publicKey, state).filter(({ offer }) => offer.members.some(member => equalBytes(member, publicKey)))
 }
 
-/** The newest first; an older one that one is in follows. */
+/** Returns the recent alliances, newest first, followed by any older ones that this agent is in. */
 function newestAlliances(publicKey: Uint8Array, state: WorldState): AllianceRecord[] {
   const { allianceCount, alliances } = state.view.social
   const shown: AllianceRecord[] = []
@@ -140,7 +152,10 @@ function suggestionsOf(core: NodeCore, state: WorldState, people: readonly Perso
   }))
 }
 
-/** The trait in which two are nearest, what an agent would do by itself, and what is in the terms for this very one. */
+/**
+ * Explains a suggestion: the most similar trait, what an automatic agent would do, and how the
+ * terms suit the candidate.
+ */
 function reasonsFor(self: Personality, { candidate, compatibility, terms }: Suggestion): string[] {
   const words = {
     chaos: 'a taste for chaos',
@@ -164,7 +179,7 @@ function reasonsFor(self: Personality, { candidate, compatibility, terms }: Sugg
   return reasons
 }
 
-/** The strongest first. */
+/** Returns the trust relations between the shown agents, strongest first. */
 function trustOf(people: readonly Person[]): TrustView[] {
   const keys = new Map(people.map(({ place, publicKey }) => [place, publicKey]))
   const all = people.flatMap(({ incoming, publicKey: to }) =>

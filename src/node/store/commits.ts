@@ -1,4 +1,7 @@
-/** One commit of a node: blocks, certificates and the final mark, and what gives way to them. */
+/**
+ * Applies one commit batch. It writes the blocks, certificates, snapshot and final pointer, and
+ * deletes the data that they replace.
+ */
 import { newerMark } from '../ports'
 import type { CommitBatch, FinalMark } from '../ports'
 import { closeUpTo } from './promises'
@@ -11,7 +14,8 @@ export function* commit(tx: Transaction, { blocks, certificates, final, snapshot
   const newest = yield* raiseFinal(tx, final)
   if (stateHeaders.length > 0) yield* keepStateHeaders(tx, stateHeaders)
   const kept = snapshot === null && pruneBelow === 0 ? [] : yield* keepSnapshot(tx, snapshot)
-  // A start replays from the newest snapshot; without one it is the genesis, and nothing may go.
+  // Start-up replays from the newest snapshot. Without a snapshot it replays from genesis, so
+  // nothing may be pruned.
   const pruned = prunedRanges(Math.min(pruneBelow, newest?.height ?? 0, kept.at(-1) ?? 0), kept)
   for (const { from, to } of pruned) {
     tx.drop('blocks', from, to)
@@ -22,7 +26,7 @@ export function* commit(tx: Transaction, { blocks, certificates, final, snapshot
   for (const certificate of certificates.filter(stays)) tx.put('certificates', certificate)
 }
 
-/** A removed block takes its certificates with it: they would point nowhere. */
+/** Deletes blocks together with their certificates. */
 function* remove(tx: Transaction, hashes: readonly string[]): Step<void> {
   for (const block of yield* tx.get('blocks', hashes)) {
     if (block === undefined) continue
@@ -31,7 +35,7 @@ function* remove(tx: Transaction, hashes: readonly string[]): Step<void> {
   }
 }
 
-/** @returns the final mark that holds afterwards */
+/** @returns the final pointer after the update */
 function* raiseFinal(tx: Transaction, offered: FinalMark | null): Step<FinalMark | null> {
   const { final: stored = null, watermark = 0 } = yield* tx.meta('final', 'watermark')
   const final = newerMark(stored, offered)
@@ -43,8 +47,8 @@ function* raiseFinal(tx: Transaction, offered: FinalMark | null): Step<FinalMark
 }
 
 /**
- * Heights below `floor` that go, as inclusive ranges: all but those of kept snapshots, whose blocks
- * and certificates prove them to others.
+ * Returns the inclusive height ranges to prune below `floor`. They exclude the heights of retained
+ * snapshots, whose blocks and certificates prove those snapshots to peers.
  */
 function prunedRanges(floor: number, kept: readonly number[]): { from: number; to: number }[] {
   const ranges: { from: number; to: number }[] = []

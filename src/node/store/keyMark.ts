@@ -1,6 +1,6 @@
 /**
- * What a store does about its key's mark (promiseMark.ts): compare at the start, raise with each
- * promise.
+ * Connects a store to its key's signing watermark (see watermarkStore.ts). It reconciles the
+ * database with the watermark at start-up and raises the watermark for every vote record.
  */
 import { StoreError } from '../ports'
 import type { Identity, PromiseMark, StoreFinding } from '../ports'
@@ -26,7 +26,7 @@ export class KeyMark {
   #replaced = false
   #yielding: Promise<void> | null = null
 
-  /** @param open null: this store has no mark, by design */
+  /** @param open opens the watermark, or is null for a store that deliberately has none */
   constructor(
     private readonly open: OpenMark | null,
     private readonly medium: Medium,
@@ -38,12 +38,16 @@ export class KeyMark {
     if (!this.findings.some(known => known.code === finding.code)) this.findings.push(finding)
   }
 
-  /** Compares, once for each key; before that no vote may be judged. Null without a mark. */
+  /**
+   * Opens the watermark and reconciles the database with it, once per key. No vote may be checked
+   * before this resolves. Returns null if there is no watermark.
+   */
   async ready(): Promise<MarkKeeper | null> {
     const opening = (this.#opened ??= this.#open())
     try {
       const opened = await opening
-      // Without an owner there is nothing to remember yet: the next call asks again.
+      // The database has no key or genesis yet, so the result is not cached and the next call tries
+      // again.
       if (!opened.owned && this.#opened === opening) this.#opened = null
       return opened.mark
     } catch (error) {
@@ -61,17 +65,18 @@ export class KeyMark {
       this.#found({ code: 'no-mark' })
       return { owned: true, mark: null }
     }
-    // The mark first: what another tab promises in between makes the database newer than it, never
-    // older.
+    // Read the watermark before the database. If another tab votes in between, the database then
+    // appears newer than the watermark and is never mistaken for a stale one.
     const said = await mark.read()
     const { known, older } = await this.medium.write(tx => compareWithMark(tx, said))
     if (older) this.#found({ code: 'older-than-mark', closedUpTo: said.height })
-    // Where another database has promised last, only a promise of this one raises the mark again.
+    // If another database wrote the watermark last, it is left unchanged until this database
+    // records a vote.
     if (!said.foreign) await mark.raise(known)
     return { owned: true, mark }
   }
 
-  /** Null while the database has no key or no network yet: then there is nothing to promise. */
+  /** Returns null while the database has no key or no genesis, in which case it cannot vote. */
   *#owner(tx: Transaction): Step<Owner | null> {
     const { genesis, identity, writer } = yield* tx.meta('genesis', 'identity', 'writer')
     if (genesis === undefined || identity === undefined) return null
@@ -81,9 +86,9 @@ export class KeyMark {
   }
 
   /**
-   * Before a vote is judged.
-   * @returns what raises the mark of the key that it is judged for; null without one
-   * @throws StoreError 'closed' once another key has taken over
+   * Call this before checking a vote.
+   * @returns the current key's watermark to pass to `raise`, or null if there is none
+   * @throws StoreError 'closed' if another key has replaced this one
    */
   async forVote(): Promise<MarkKeeper | null> {
     if (this.#replaced) throw new StoreError('closed', 'Another key has taken over this database. Restart the node to go on with it.')
@@ -92,11 +97,11 @@ export class KeyMark {
   }
 
   /**
-   * R6: before a promise counts.
-   * @param mark as `forVote` gave it when the promise was judged
-   * @returns false: another database has promised with this key, so this promise does not count;
-   * from now on this one knows what up to
-   * @throws StoreError: the mark cannot be written, so the promise does not count
+   * Raises the watermark, which must succeed before a vote may be signed (R6).
+   * @param watermark the value that `forVote` returned before the vote was checked
+   * @returns false if another database has signed with this key; the vote must not be signed, and
+   *   the next vote reconciles the database
+   * @throws StoreError if the watermark cannot be written; the vote must not be signed
    */
   async raise(mark: MarkKeeper | null, known: PromiseMark): Promise<boolean> {
     try {
@@ -110,8 +115,9 @@ export class KeyMark {
   }
 
   /**
-   * The next vote opens the mark anew, and the database is closed up to what it says then. What was
-   * judged before holds the old keeper, which raises nothing any more.
+   * Releases the watermark, so that the next vote reopens it and closes the heights that it covers.
+   * Votes that were already checked still hold the old WatermarkStore, which rejects further
+   * raises.
    */
   async #yield(closedUpTo: number): Promise<void> {
     try {
@@ -123,8 +129,8 @@ export class KeyMark {
   }
 
   /**
-   * Another key has taken over: the node that still runs with the one before may not write promises
-   * into its rows.
+   * Blocks all further votes through this handle, so that a node still running with the old key
+   * cannot write vote records for the new one.
    */
   async replaced(): Promise<void> {
     this.#replaced = true
@@ -132,7 +138,9 @@ export class KeyMark {
     await this.ready()
   }
 
-  /** What this browser or machine knows of another key's promises, with what is told about it. */
+  /**
+   * Merges an imported watermark with the one that this browser or machine already has for the key.
+   */
   async merged(genesis: Uint8Array | null, identity: Identity, told: PromiseMark): Promise<PromiseMark> {
     const mark = genesis === null ? null : ((await this.open?.(genesis, identity, 0)) ?? null)
     if (mark === null) return told
@@ -143,7 +151,9 @@ export class KeyMark {
     }
   }
 
-  /** The key or the network changes, or the store is closed. */
+  /**
+   * Closes the watermark. Call it when the key or the network changes, or when the store is closed.
+   */
   async release(): Promise<void> {
     const opened = this.#opened
     this.#opened = null

@@ -1,6 +1,6 @@
 /**
- * How a store keeps its key: in the open, or under a passphrase that was given once to this handle.
- * What opens it is none of a store's business.
+ * Gives a store handle access to its key, which is either unencrypted or has been unlocked once for
+ * this handle. Encryption and decryption happen outside the store.
  */
 import { equalBytes } from '../../core/bytes'
 import { StoreError } from '../ports'
@@ -17,21 +17,24 @@ export class KeySafe {
     this.#opened = { publicKey, identity }
   }
 
-  /** @throws StoreError 'locked' */
+  /**
+   * Returns the usable identity for a stored key.
+   * @throws StoreError 'locked' if the key is encrypted and has not been unlocked
+   */
   open(kept: KeptKey): Identity {
     if (!isSealed(kept)) return kept
     if (this.#opened?.publicKey === kept.publicKey) return this.#opened.identity
     throw new StoreError('locked', `The key of ${kept.name} is under a passphrase, and nobody has given it yet.`)
   }
 
-  /** The record of a key, which this handle may use from now on. */
+  /** Returns the record to store for a key, and unlocks that key for this handle. */
   written(identity: Identity, sealed: SealedKey | null): KeptKey {
     if (sealed === null) return { name: identity.name, secretKey: identity.secretKey }
     this.unlock(sealed, identity)
     return { name: sealed.name, publicKey: sealed.publicKey, sealed: sealed.sealed }
   }
 
-  /** The key kept here, or the one that `create` makes. */
+  /** Returns the stored key, or stores and returns a new one from `create`. */
   *identity(tx: Transaction, create: () => Identity, protect: (made: Identity) => SealedKey | null): Step<Identity> {
     const { identity: kept } = yield* tx.meta('identity')
     if (kept !== undefined) return this.open(kept)
@@ -40,7 +43,10 @@ export class KeySafe {
     return created
   }
 
-  /** @throws StoreError 'locked'; 'closed' when what is kept is another key */
+  /**
+   * Stores the key with new protection.
+   * @throws StoreError 'locked', or 'closed' if the store now holds a different key
+   */
   *protect(tx: Transaction, identity: Identity, sealed: SealedKey | null): Step<void> {
     const { identity: kept } = yield* tx.meta('identity')
     if (kept === undefined || !equalBytes(this.open(kept).secretKey, identity.secretKey))

@@ -1,6 +1,6 @@
 /**
- * A node's store on any medium that can run transactions: what it reads and writes is the same on
- * all of them.
+ * Implements NodeStore on top of any transactional storage backend, so that every backend reads and
+ * writes the same data.
  */
 import { KEY_IN_USE } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
@@ -32,8 +32,8 @@ import { keepChunks } from './snapshots'
 import type { Medium, Question, Step } from './transaction'
 
 /**
- * Runs a step on a database. What is read back is checked like what comes from a peer: disks tear,
- * and other versions wrote.
+ * Runs a step against an asynchronous database. Rows are validated like input from a peer, because
+ * a write may have been torn or made by another version.
  * @throws StoreError 'damaged'
  */
 export async function answered<T>(step: Step<T>, answer: (question: Question) => Promise<unknown[]>): Promise<T> {
@@ -53,22 +53,22 @@ function checkAnswer(question: Question, rows: readonly unknown[]): void {
 }
 
 /**
- * Says that a database was made, and by whom, for the day when it is found empty. Best effort: no
- * method rejects.
+ * Records outside the database which agent created it, so that a lost database can be detected. It
+ * is best effort, and no method rejects.
  */
 export interface MakersNote {
-  /** Agent id, hex; null when there is none, or no place for it. */
+  /** Returns the agent id in hex, or null if none is recorded or the record is unavailable. */
   read(): Promise<string | null>
   write(identity: Identity): Promise<void>
   remove(): Promise<void>
 }
 
-/** Where nothing can be noted, nothing is missed. */
+/** For platforms without a place for an owner record. A lost database goes undetected there. */
 export const NO_NOTE: MakersNote = { read: async () => null, write: async () => undefined, remove: async () => undefined }
 
-/** What lies outside the database and does not share its fate. */
+/** Data that is stored outside the database and survives its loss. */
 export interface Beside {
-  /** Null: this store has no mark, by design. */
+  /** Null for a store that deliberately has no signing watermark. */
   openMark: OpenMark | null
   maker: MakersNote
 }
@@ -77,7 +77,7 @@ export class MediumStore implements NodeStore {
   readonly #safe = new KeySafe()
   readonly #mark: KeyMark
 
-  /** @param findings what was found amiss when the medium was opened */
+  /** @param findings the problems detected while the backend was opened */
   constructor(
     private readonly medium: Medium,
     private readonly beside: Beside,
@@ -126,7 +126,7 @@ export class MediumStore implements NodeStore {
   }
 
   async reopenHeights(): Promise<void> {
-    // The comparison with the mark closes heights, so it must come first.
+    // Reconciling with the signing watermark closes heights, so it must happen first.
     await this.#mark.ready()
     await this.medium.write(reopenHeights)
   }
@@ -143,11 +143,11 @@ export class MediumStore implements NodeStore {
   async castVote(row: VoteRow, blocks: StoredBlock[], proofs: readonly StoredCertificate[] = []): Promise<VoteOutcome> {
     const mark = await this.#mark.forVote()
     const { outcome, known } = await this.medium.write(tx => castVote(tx, row, blocks, proofs))
-    // Not within the step: the next vote's write and this one's mark may be flushed at the same
-    // time.
+    // The watermark is raised outside the transaction, so that it can be flushed in parallel with
+    // the next vote's write.
     if (!outcome.ok || (await this.#mark.raise(mark, known))) return outcome
-    // The key has promised elsewhere meanwhile. A block of one's own that was never shown must not
-    // come back at the next start: beside the one shown elsewhere it would convict its maker.
+    // Another database has signed with this key in the meantime. Delete the unpublished proposal,
+    // because publishing it after a restart could be an equivocation.
     if (row.kind === 'propose') await this.commit({ ...EMPTY_BATCH, removeBlocks: [row.hash] })
     return KEY_IN_USE
   }
@@ -207,10 +207,12 @@ export class MediumStore implements NodeStore {
     return this.medium.forgetChain()
   }
 
-  /** The key's mark stays: the key may be imported later. */
+  /**
+   * Erases the database but not the signing watermark, because the key may be imported again later.
+   */
   async erase(): Promise<void> {
     await this.#mark.release()
-    // From here on an empty database is what was asked for.
+    // Remove the owner record first, so that the empty database is not reported as lost.
     await this.beside.maker.remove()
     await this.medium.erase()
   }

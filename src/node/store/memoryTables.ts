@@ -1,8 +1,8 @@
-/** A store's tables in memory: for a browser that denies the disk, and under the simulated one. */
+/** In-memory store tables, used by the simulator and by browsers that deny persistent storage. */
 import { answeredNow, CHAIN, inOrder, Transaction } from './transaction'
 import type { Changes, Question, Step, Table } from './transaction'
 
-/** All that rows have, of whatever table. */
+/** The union of the fields of all tables' rows. */
 interface Row {
   height: number
   kind?: string
@@ -17,7 +17,7 @@ interface Row {
   value?: unknown
 }
 
-/** What tells the rows of a table apart. */
+/** The primary key of each table. */
 const KEYS: Record<Table, (row: Row) => string> = {
   meta: row => row.name!,
   blocks: row => row.hash!,
@@ -34,13 +34,16 @@ const keyOf = (table: Table, row: object): string => KEYS[table](row as Row)
 export class MemoryTables {
   readonly #tables: Record<Table, Map<string, Row>>
 
-  /** @param from its rows are taken over; they are shared, for nobody writes into a row */
+  /** @param from tables to copy; the row objects are shared because they are never modified */
   constructor(from: MemoryTables | null = null) {
     const rows = (table: Table): Map<string, Row> => new Map(from === null ? [] : from.#tables[table])
     this.#tables = Object.fromEntries((Object.keys(KEYS) as Table[]).map(table => [table, rows(table)])) as Record<Table, Map<string, Row>>
   }
 
-  /** Changes nothing. @returns what the step has found out, and what it would change */
+  /**
+   * Runs a step without applying its changes.
+   * @returns the step's result and the changes to pass to `apply`
+   */
   run<T>(step: (tx: Transaction) => Step<T>): { result: T; changes: Changes } {
     const changes = new Transaction()
     return { result: answeredNow(step(changes), question => this.answer(question)), changes }
@@ -72,7 +75,7 @@ export class MemoryTables {
     for (const { table, row } of additions) this.#tables[table].set(keyOf(table, row), row as Row)
   }
 
-  /** A copy without the chain, which peers have, too. */
+  /** Returns a copy without the chain data, which peers can supply again. */
   withoutChain(): MemoryTables {
     const rest = new MemoryTables(this)
     for (const table of CHAIN) rest.#tables[table].clear()
@@ -80,7 +83,7 @@ export class MemoryTables {
     return rest
   }
 
-  /** Every byte string, without the room that keys and indexes take. */
+  /** The total size of the rows' byte strings, excluding keys and indexes. */
   get usedBytes(): number {
     let sum = 0
     for (const rows of Object.values(this.#tables)) for (const { bytes, manifest } of rows.values()) sum += (bytes?.length ?? 0) + (manifest?.length ?? 0)

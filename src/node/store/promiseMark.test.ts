@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { decodeMark, encodeMark, MarkKeeper, NO_PROMISES } from './promiseMark'
 
-/** A file whose writes end when told to. */
+/** A file whose writes complete only when the test calls `end`. */
 class SlowFile {
   bytes = new Uint8Array(0)
   writes = 0
@@ -19,7 +19,7 @@ class SlowFile {
     this.bytes = written(this.bytes, write)
   }
   async close(): Promise<void> {}
-  /** Lets the write under way end. */
+  /** Completes the pending write. */
   async end(): Promise<void> {
     await vi.waitFor(() => expect(this.#waiting).not.toEqual([]))
     this.#waiting.shift()!()
@@ -33,8 +33,8 @@ function written(before: Uint8Array, { at, bytes }: { at: number; bytes: Uint8Ar
   return after
 }
 
-describe('the mark of a key (R6)', () => {
-  it('raises that come while one is being written become one, and none is told before it is safe', async () => {
+describe('WatermarkStore (R6)', () => {
+  it('merges concurrent raises into one write and resolves none before it is durable', async () => {
     const file = new SlowFile()
     const keeper = new MarkKeeper(file, 1)
     const safe: number[] = []
@@ -55,7 +55,7 @@ describe('the mark of a key (R6)', () => {
     expect(file.writes).toBe(1)
   })
 
-  it('two keepers of one file never move it back', async () => {
+  it('never lowers the watermark when two instances share a file', async () => {
     const file = new SlowFile()
     const [a, b] = [new MarkKeeper(file, 1), new MarkKeeper(file, 1)]
     const both = [a.raise({ height: 9, promises: 3 }), b.raise({ height: 4, promises: 2 })]
@@ -65,7 +65,7 @@ describe('the mark of a key (R6)', () => {
     expect(decodeMark(file.bytes)).toEqual({ height: 9, promises: 3 })
   })
 
-  it('a keeper of another database is told that it was overtaken', async () => {
+  it('rejects a raise after another database has written the watermark', async () => {
     const file = new SlowFile()
     const [a, b] = [new MarkKeeper(file, 1), new MarkKeeper(file, 2)]
     const raised = a.raise({ height: 9, promises: 3 })
@@ -75,7 +75,8 @@ describe('the mark of a key (R6)', () => {
     const refused = expect(late).rejects.toMatchObject({ mark: { height: 9, promises: 3 } })
     await file.end()
     await refused
-    // What it judged before cannot count, however high; a keeper that has read the mark may go on.
+    // The overtaken instance rejects even a higher watermark. A new instance that has read the file
+    // may raise it.
     await expect(b.raise({ height: 10, promises: 9 })).rejects.toMatchObject({ mark: { height: 9 } })
     const again = new MarkKeeper(file, 2)
     expect(await again.read()).toEqual({ height: 9, promises: 3, foreign: true })
@@ -85,7 +86,7 @@ describe('the mark of a key (R6)', () => {
     expect(decodeMark(file.bytes)).toEqual({ height: 10, promises: 4 })
   })
 
-  it('a write torn at any byte leaves the mark before it', async () => {
+  it('keeps the previous watermark if a write is torn at any byte', async () => {
     const file = new SlowFile()
     const keeper = new MarkKeeper(file, 1)
     for (const promises of [1, 2, 3]) {
@@ -105,7 +106,7 @@ describe('the mark of a key (R6)', () => {
     }
   })
 
-  it('reads back what it wrote, and nothing from anything else', () => {
+  it('decodes what it encodes, and decodes random bytes as the empty watermark', () => {
     const count = fc.maxSafeNat()
     fc.assert(
       fc.property(count, count, (height, promises) => {

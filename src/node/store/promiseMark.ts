@@ -1,62 +1,80 @@
 /**
- * The mark beside a database: how much was ever promised with one key in one network (R6).
+ * Stores a key's signing watermark in a file outside the database. The watermark summarises
+ * everything that the key has signed in one network (R6).
  *
- * Browsers lose databases (Chromium was seen to drop a whole one after a kill), and people restore profiles and folders. A key that comes back with an older
- * database must not vote again on what it has left, so every promise also raises a mark that does not share the database's fate, before it counts. The mark
- * belongs to the key: an imported one finds it.
+ * Browsers lose databases (Chromium has dropped one entirely after being killed), and users restore
+ * old profiles and folders. A key with a stale database must not vote again at heights where it has
+ * already signed, so every vote record raises the watermark before the vote is signed. The file
+ * belongs to the key, so an imported key finds it too.
  *
- * It is also a compare-and-swap between databases: two nodes of one browser or machine that use one key in a database each cannot see each other's rows, but the
- * second finds that somebody else has raised the mark since it looked last, and does not promise.
+ * The file also acts as a compare-and-swap between databases. Two nodes on one machine that use the
+ * same key with separate databases cannot see each other's records. The second node sees that the
+ * watermark has changed since its last read, and does not sign.
  */
 import { StoreError } from '../ports'
 import type { Identity, PromiseMark } from '../ports'
 
 /**
- * Opens the mark of a key, making it when it is not there; null where there is no place for one.
- * @param writer names the database that promises: tabs that share one share this, too
+ * Opens a key's watermark, creating it if necessary. Resolves to null if the platform has nowhere
+ * to store it.
+ * @param writer the id of the database that records the votes; tabs that share a database share
+ *   this id
  */
 export type OpenMark = (genesis: Uint8Array, identity: Identity, writer: number) => Promise<MarkKeeper | null>
 
-/** A small file, or what stands in for one. */
+/** A small file, or an equivalent, that holds a watermark. */
 export interface MarkMedium {
-  /** All of it; empty when it is new. */
+  /** Returns the whole contents, which are empty for a new file. */
   read(): Promise<Uint8Array>
   /**
-   * Reads, asks `change` what to write and where (null: nothing), and returns when that is safe. No other handle on the same file writes in between.
-   * Rejects when it cannot be written.
+   * Reads the file, performs the write that `change` returns (none if null), and resolves once it
+   * is durable. No other handle can write between the read and the write. Rejects if the write
+   * fails.
    */
   update(change: (present: Uint8Array) => { at: number; bytes: Uint8Array<ArrayBuffer> } | null): Promise<void>
   close(): Promise<void>
 }
 
-/** The mark of a key that has promised nothing yet. */
+/** The watermark of a key that has not signed anything. */
 export const NO_PROMISES: PromiseMark = { height: 0, promises: 0 }
 
-/** Height, count and writer as u64, then the complement of all: a torn write does not pass for a mark. */
+/**
+ * A record holds the height, count and writer as u64 values, followed by their bitwise complements
+ * so that a torn write is detected.
+ */
 const RECORD_BYTES = 48
 
-/** Whose database has raised it to this. */
+/** A watermark and the id of the database that wrote it. */
 type Written = PromiseMark & { writer: number }
-/** `foreign`: another database has written it. */
+/** A watermark read from the file. `foreign` is true if another database wrote it. */
 export type ForeignMark = PromiseMark & { foreign: boolean }
 
-/** Another database has promised with this key: what it has raised the mark to. */
+/**
+ * Thrown when another database has signed with this key. It carries the watermark that the other
+ * database wrote.
+ */
 export class OvertakenError extends StoreError {
   constructor(readonly mark: PromiseMark) {
     super('unavailable', 'Another node uses this key, too. This one abstains; stop one of them.')
   }
 }
-/** Two records take turns, in different sectors of the disk: while one is being written the other is whole. */
+/**
+ * Writes alternate between two records in different disk sectors, so that one is intact while the
+ * other is written.
+ */
 const SECOND_AT = 512
 
 const U64 = 0xffff_ffff_ffff_ffffn
 
 /**
- * Raises one mark. Raises that come while one is being written become one: a disk that flushes slowly costs each vote one flush, not a queue of them.
- * Once it was overtaken it raises nothing any more: what was judged before cannot count, and whoever goes on opens the mark anew.
+ * Reads and raises one watermark. Concurrent raises are merged into one write, so on a slow disk
+ * each vote waits for a single flush instead of a queue of them.
+ *
+ * After an OvertakenError, every further raise fails, because the votes were checked against
+ * outdated records. The caller must reopen the watermark.
  */
 export class MarkKeeper {
-  /** What the file said last, by whom; and what this keeper has written. */
+  /** The last record that this instance read from or wrote to the file. */
   #seen: Written = { ...NO_PROMISES, writer: 0 }
   #written: PromiseMark = NO_PROMISES
   #wanted: PromiseMark = NO_PROMISES
@@ -68,13 +86,17 @@ export class MarkKeeper {
     readonly writer: number
   ) {}
 
-  /** What the file says, and whether another database has written that. */
+  /** Returns the stored watermark and whether another database wrote it. */
   async read(): Promise<ForeignMark> {
     const { height, promises, writer } = (this.#seen = newestIn(await this.medium.read()))
     return { height, promises, foreign: writer !== this.writer && promises > 0 }
   }
 
-  /** Resolves once the mark is at least as high, safe on the disk. @throws OvertakenError, or StoreError 'unavailable' or 'full' when it cannot be written: do not promise */
+  /**
+   * Resolves once a watermark at least this high is durable. If it rejects, the caller must not
+   * sign.
+   * @throws OvertakenError, or StoreError 'unavailable' or 'full' if the write fails
+   */
   async raise(mark: PromiseMark): Promise<void> {
     this.#wanted = higher(this.#wanted, mark)
     while (!covers(this.#written, mark)) {
@@ -91,13 +113,14 @@ export class MarkKeeper {
   }
 
   async #write(): Promise<void> {
-    // One turn of the event loop: raises that are already on their way come along.
+    // Yield for one microtask, so that raises that are already queued join this write.
     await Promise.resolve()
     let wanted = this.#wanted
     try {
       await this.medium.update(present => {
         const said = newestIn(present)
-        // The counts of two databases say nothing about each other: any record of another one that was not there when this one looked is news.
+        // The counts of different databases are not comparable, so any unseen record from another
+        // database means that it has signed.
         if (said.writer !== this.writer && said.promises > 0 && !sameRecord(said, this.#seen)) {
           this.#overtaken = new OvertakenError({ height: said.height, promises: said.promises })
           throw this.#overtaken
@@ -118,7 +141,7 @@ export const higher = (a: PromiseMark, b: PromiseMark): PromiseMark => ({ height
 const sameRecord = (a: Written, b: Written): boolean => a.writer === b.writer && a.height === b.height && a.promises === b.promises
 const covers = (a: PromiseMark, b: PromiseMark): boolean => a.height >= b.height && a.promises >= b.promises
 
-/** Over the older of the two records. */
+/** Returns the offset of the invalid or older record, which the next write replaces. */
 function placeOf(present: Uint8Array): number {
   const [first, second] = [recordAt(present, 0), recordAt(present, SECOND_AT)]
   if (first === null) return 0
@@ -135,7 +158,7 @@ export function encodeMark({ height, promises, writer }: Written): Uint8Array<Ar
   return bytes
 }
 
-/** @returns what the file says; NO_PROMISES from anything that was not written here */
+/** @returns the newest watermark in the file, or EMPTY_WATERMARK if the file has no valid record */
 export function decodeMark(file: Uint8Array): PromiseMark {
   const { height, promises } = newestIn(file)
   return { height, promises }

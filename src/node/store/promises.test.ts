@@ -7,7 +7,7 @@ import type { Step } from './transaction'
 
 const TERMS = { epochLength: 2, lookahead: 2 }
 
-it('leaves no row below the watermark, whenever a rest ends', () => {
+it('leaves no vote record below the watermark when an abstention ends late', () => {
   const tables = new MemoryTables()
   const write = <T>(step: (tx: Transaction) => Step<T>): T => {
     const { result, changes } = tables.run(step)

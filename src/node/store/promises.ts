@@ -1,4 +1,7 @@
-/** What a node has promised to sign, and which heights are closed for it (R5, R6). */
+/**
+ * Stores the records of what a node has signed, and tracks which heights are closed to further
+ * votes (R5, R6).
+ */
 import { equalBytes } from '../../core/bytes'
 import { admitVote } from '../../core/consensus/voteGuard'
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
@@ -8,8 +11,8 @@ import type { ForeignMark } from './promiseMark'
 import type { Step, Transaction } from './transaction'
 
 /**
- * What was ever promised with the key kept here, and the watermark: heights at or below it are
- * closed.
+ * Returns the key's signing watermark as derived from this database, together with the database's
+ * own vote `watermark`, at or below which all heights are closed.
  */
 export function* promised(tx: Transaction): Step<PromiseMark & { watermark: number }> {
   const { promises = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
@@ -17,16 +20,20 @@ export function* promised(tx: Transaction): Step<PromiseMark & { watermark: numb
   return { ...markOf(highest, promises, watermark), watermark }
 }
 
-/** Where all rows are gone the watermark covers them. */
+/**
+ * Derives the signing watermark. If all vote records have been deleted, the vote watermark covers
+ * their heights.
+ */
 const markOf = (highest: VoteRow | undefined, promises: number, watermark: number): PromiseMark => ({
   height: Math.max(highest?.height ?? 0, promises === 0 ? 0 : watermark),
   promises
 })
 
 /**
- * Reads the rows of the height and the watermark, decides, and keeps the promise with its blocks and proofs.
- * @param admit the rule; only mutants of the simulator have another
- * @returns the outcome, and where that is yes what was ever promised by then
+ * Checks a vote record against the vote watermark and the existing records of its height. If it is
+ * allowed, stores it with its blocks and certificates.
+ * @param admit the rule that allows a vote; only the simulator's mutants replace it
+ * @returns the outcome and the signing watermark after this step
  */
 export function* castVote(
   tx: Transaction,
@@ -36,7 +43,8 @@ export function* castVote(
   admit: typeof admitVote = admitVote
 ): Step<{ outcome: VoteOutcome; known: PromiseMark }> {
   const { promises: before = 0, watermark = 0 } = yield* tx.meta('promises', 'watermark')
-  // One question for both: as a rule there is nothing above this height.
+  // One query returns both this height's records and the highest record, and there is usually
+  // nothing above this height.
   const fromHere = yield* tx.range('votes', { from: row.height })
   const rows = fromHere.filter(({ height }) => height === row.height)
   const known = markOf(fromHere.at(-1), before, watermark)
@@ -44,7 +52,7 @@ export function* castVote(
   if (!outcome.ok) return { outcome, known }
   for (const block of blocks) tx.put('blocks', block)
   for (const proof of proofs) tx.put('certificates', proof)
-  // A rest that ends below the watermark is forgotten already.
+  // An abstention that ends at or below the vote watermark needs no record.
   if (row.height <= watermark) return { outcome, known }
   if (rows.some(old => old.kind === row.kind && old.hash === row.hash && old.parent === row.parent)) return { outcome, known }
   const promises = known.promises + 1
@@ -54,9 +62,8 @@ export function* castVote(
 }
 
 /**
- * The watermark is moved up, and the rows that it covers go. No rows are looked for below the
- * present one: a database remembers for long what was deleted there, and would go through all of
- * it.
+ * Raises the vote watermark and deletes the records that it covers. The deletion starts above the
+ * current watermark, because databases retain tombstones for a long time and would scan them all.
  */
 export function closeUpTo(tx: Transaction, present: number, watermark: number, rowsUpTo = watermark): void {
   tx.set({ watermark })
@@ -69,10 +76,12 @@ export function* reopenHeights(tx: Transaction): Step<void> {
 }
 
 /**
- * Compares the database with its key's mark. One that knows of fewer promises is an old one, and
- * what another database has promised is not known here at all: either is closed up to the mark, and
- * takes over its count, so that the doubt is over once it has been answered. After another database
- * all rows go: those above the mark never counted.
+ * Reconciles the database with the key's external signing watermark.
+ *
+ * A database with a lower record count is stale, and it never has the records of another database.
+ * In either case, heights up to the external watermark are closed, and the count is adopted so that
+ * the same gap is not reported again. If another database wrote the watermark, all vote records are
+ * deleted, since those above it were never signed.
  */
 export function* compareWithMark(tx: Transaction, mark: ForeignMark): Step<{ known: PromiseMark; older: boolean }> {
   const { watermark, ...known } = yield* promised(tx)
@@ -86,8 +95,8 @@ export function* compareWithMark(tx: Transaction, mark: ForeignMark): Step<{ kno
 }
 
 /**
- * Another key takes over, or the same one with what it has promised elsewhere. The rows of another
- * one are its own promises, and go.
+ * Replaces the stored key, or imports the same key again with a watermark from elsewhere. If the
+ * key changes, the old key's vote records are deleted.
  */
 export function* replaceIdentity(tx: Transaction, safe: KeySafe, identity: Identity, told: PromiseMark, sealed: SealedKey | null): Step<void> {
   const { identity: kept } = yield* tx.meta('identity')

@@ -1,4 +1,6 @@
-/** What a start finds, and what peers ask for. */
+/**
+ * Store steps that load the chain at start-up, write the genesis and read final blocks for peers.
+ */
 import { equalBytes } from '../../core/bytes'
 import { StoreError } from '../ports'
 import type { Stored, StoredBlock } from '../ports'
@@ -6,12 +8,12 @@ import { newestSnapshot } from './snapshots'
 import type { Range, Step, Transaction } from './transaction'
 
 /**
- * Most blocks that are read at once: a peer that catches up asks again, and one answer must fit
- * into memory many times over.
+ * The maximum number of blocks in one read. Many such results must fit in memory, and a peer that
+ * is catching up can request more.
  */
 export const RANGE_MAX_BLOCKS = 256
 
-/** What a start finds. Null: nothing, not even a genesis. */
+/** Loads the data that a node needs at start-up. Returns null if the store has no genesis. */
 export function* load(tx: Transaction): Step<Stored | null> {
   const { genesis, final = { height: 0, hash: '' }, watermark = 0 } = yield* tx.meta('genesis', 'final', 'watermark')
   if (genesis === undefined) return null
@@ -27,14 +29,14 @@ export function* load(tx: Transaction): Step<Stored | null> {
   }
 }
 
-/** One database holds one network for ever. */
+/** Writes the genesis to an empty database. A database never changes its network. */
 export function* keepGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
   const { genesis: kept } = yield* tx.meta('genesis')
   if (kept === undefined) tx.set({ genesis })
   else if (!equalBytes(kept, genesis)) throw new StoreError('damaged', 'This database holds another network, and stays as it is. Open one of its own.')
 }
 
-/** At most `count` final blocks of this range. */
+/** Returns at most `count` blocks from this range, none above the final height. */
 export function* finalBlocks(tx: Transaction, count: number, { to = Infinity, ...range }: Range): Step<StoredBlock[]> {
   const { final } = yield* tx.meta('final')
   return yield* tx.range('blocks', { ...range, to: Math.min(to, final?.height ?? 0), limit: Math.min(count, RANGE_MAX_BLOCKS) })

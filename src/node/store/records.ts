@@ -1,40 +1,43 @@
-/** What lies on a node's disk, whatever the disk is, and how a record proves that it is whole. */
+/** Defines the records that a node stores, on any backend, and the checks that validate them. */
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import { StoreError } from '../ports'
 import type { FinalMark, Identity, SealedKey, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../ports'
 
-/** Agents and memes that one block may be found by: more than its transactions can touch. */
+/**
+ * The maximum number of agents and memes that index one block. It is more than a block's
+ * transactions can refer to.
+ */
 const MAX_SUBJECTS = 16_384
-/** Length of an Ed25519 seed in bytes (RFC 8032). */
+/** The length of an Ed25519 secret key (RFC 8032). */
 const SECRET_KEY_BYTES = 32
-/** Longest sealed key that is kept: salt, nonce, seed and tag take 76 bytes. */
+/** The maximum size of a sealed key. The salt, nonce, secret key and tag take 76 bytes. */
 const MAX_SEALED_KEY_BYTES = 256
 
-/** A key as it lies here: in the open, or under a passphrase. */
+/** A stored key, either unencrypted or sealed with a passphrase. */
 export type KeptKey = Identity | SealedKey
 
-/** What a row is, table by table. */
+/** The row type of each table. */
 export interface Rows {
   blocks: StoredBlock
   certificates: StoredCertificate
   votes: VoteRow
   snapshots: StoredSnapshot
   chunks: StoredChunk
-  /** Which chunks came before their snapshot. */
+  /** The roots of chunks that were stored before their snapshot. */
   ahead: { root: string }
   stateHeaders: StoredStateHeader
 }
 
-/** Single values, each under its name. */
+/** The single values in the `meta` table, by name. */
 export interface Meta {
   identity: KeptKey
   genesis: Uint8Array
   final: FinalMark
-  /** Heights at or below it are closed for votes. */
+  /** The vote watermark. The node may not vote at or below this height. */
   watermark: number
-  /** Promises ever made with the key, also those whose rows are gone. */
+  /** The total number of vote records ever written for the key, including deleted ones. */
   promises: number
-  /** Tells this database from others that promise with the same key; never 0. */
+  /** An id that distinguishes this database from others that use the same key. It is never 0. */
   writer: number
 }
 
@@ -52,7 +55,7 @@ const isOneOf =
     values.includes(value as string)
 
 type Check = (value: unknown) => boolean
-/** Every field passes its check; what else there is does not matter. */
+/** Builds a check that each listed field is valid. Other fields are ignored. */
 const has = (fields: Record<string, Check>): Check => {
   const checks = Object.entries(fields)
   return value => typeof value === 'object' && value !== null && checks.every(([name, check]) => check((value as Record<string, unknown>)[name]))
@@ -81,7 +84,10 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   writer: ['name of the database', isHeight]
 }
 
-/** @throws StoreError 'damaged' */
+/**
+ * Validates a record that was read from the store.
+ * @throws StoreError 'damaged'
+ */
 export function whole<Name extends keyof Records>(name: Name, value: unknown): Records[Name] {
   const [what, check] = CHECKS[name]
   if (check(value)) return value as Records[Name]
@@ -89,8 +95,8 @@ export function whole<Name extends keyof Records>(name: Name, value: unknown): R
 }
 
 /**
- * Refuses what could not be read back, before anything is written.
- * @throws StoreError 'unavailable': the caller has a bug
+ * Rejects a record before it is written if it would fail validation when read back.
+ * @throws StoreError 'unavailable', which indicates a bug in the caller
  */
 export function checkKeepable(name: keyof Records, value: unknown): void {
   const [what, check] = CHECKS[name]

@@ -1,6 +1,6 @@
 /**
- * Snapshots share chunks. The newest KEPT_SNAPSHOTS stay, and chunks that none of them names go in
- * the same step.
+ * Store steps for snapshots, which share their chunks. The newest RETAINED_SNAPSHOTS snapshots are
+ * retained, and unreferenced chunks are deleted in the same transaction.
  */
 import { KEPT_SNAPSHOTS, StoreError } from '../ports'
 import type { CommitBatch, LoadedSnapshot, StoredChunk } from '../ports'
@@ -8,8 +8,9 @@ import { whole } from './records'
 import type { Step, Transaction } from './transaction'
 
 /**
- * @param offered null, or older than the newest one: nothing changes
- * @returns the heights of those that are kept, ascending
+ * Stores a snapshot and deletes the old snapshots and chunks that it replaces.
+ * @param offered ignored if it is null or not newer than the newest stored snapshot
+ * @returns the heights of the retained snapshots in ascending order
  */
 export function* keepSnapshot(tx: Transaction, offered: CommitBatch['snapshot']): Step<number[]> {
   const before = yield* tx.range('snapshots')
@@ -17,14 +18,15 @@ export function* keepSnapshot(tx: Transaction, offered: CommitBatch['snapshot'])
   const { snapshot, chunks } = offered
   const present = yield* tx.roots('chunks')
   const here = new Set([...present, ...chunks.map(({ root }) => root)])
-  // A hole would end the next start.
+  // A missing chunk would make the next start-up fail.
   const absent = snapshot.chunkRoots.find(root => !here.has(root))
   if (absent !== undefined) throw new StoreError('unavailable', `The snapshot of height ${snapshot.height} names a chunk that is not here: ${absent}.`)
   const kept = [...before, snapshot].slice(-KEPT_SNAPSHOTS)
   tx.drop('snapshots', 0, kept[0]!.height - 1)
   tx.put('snapshots', snapshot)
   const needed = new Set(kept.flatMap(({ chunkRoots }) => chunkRoots))
-  // Chunks that came ahead have found their snapshot, or wait on.
+  // Chunks stored ahead of their snapshot are protected from deletion until a snapshot references
+  // one of them.
   const ahead = new Set(yield* tx.roots('ahead'))
   const isArrived = snapshot.chunkRoots.some(root => ahead.has(root))
   for (const root of ahead) {
@@ -36,7 +38,7 @@ export function* keepSnapshot(tx: Transaction, offered: CommitBatch['snapshot'])
   return kept.map(({ height }) => height)
 }
 
-/** Chunks of a snapshot that is still being fetched. */
+/** Stores chunks of a snapshot that is still being downloaded. */
 export function* keepChunks(tx: Transaction, chunks: readonly StoredChunk[]): Step<void> {
   const roots = chunks.map(({ root }) => root)
   for (const [i, present] of (yield* tx.get('chunks', roots)).entries()) {
@@ -46,7 +48,10 @@ export function* keepChunks(tx: Transaction, chunks: readonly StoredChunk[]): St
   }
 }
 
-/** With all that it names. @throws StoreError 'damaged' when some of it is gone */
+/**
+ * Loads the newest snapshot with all its chunks.
+ * @throws StoreError 'damaged' if a chunk is missing
+ */
 export function* newestSnapshot(tx: Transaction): Step<LoadedSnapshot | null> {
   const [snapshot] = yield* tx.range('snapshots', { limit: 1, newestFirst: true })
   if (snapshot === undefined) return null

@@ -1,6 +1,6 @@
 /**
- * State headers are never pruned: of each epoch the first stays, and beside these the newest of
- * all.
+ * Stores state headers, retaining the first of each epoch and the newest overall. Block pruning
+ * never deletes them.
  */
 import type { StoredStateHeader } from '../ports'
 import type { Step, Transaction } from './transaction'
@@ -8,7 +8,7 @@ import type { Step, Transaction } from './transaction'
 export function* keepStateHeaders(tx: Transaction, offered: readonly StoredStateHeader[]): Step<void> {
   const [newest] = yield* tx.range('stateHeaders', { limit: 1, newestFirst: true })
   const stored = byHeight(newest === undefined ? [] : [newest])
-  // Other epochs were settled when their headers came.
+  // Only these epochs can change. The others were handled when their headers were stored.
   for (const epoch of new Set([...stored.values(), ...offered].map(header => header.epoch))) {
     for (const first of yield* tx.range('stateHeaders', { of: epoch, limit: 1 })) stored.set(first.height, first)
   }

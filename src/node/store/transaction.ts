@@ -1,12 +1,13 @@
 /**
- * The one thing that a disk has to give: transactions over a few tables. What a node's store does
- * within one is written once (`promises.ts`, `commits.ts` and their neighbours), as steps that ask
- * and decide. IndexedDB, LevelDB and memory answer, and write all that a step has changed, or
- * nothing.
+ * Defines the interface that a storage backend must provide: transactions over a few tables.
  *
- * A step is a generator that yields its questions. Memory answers at once, so the simulator stays
- * synchronous; a database answers in its own time. A step may wait for nothing else: an IndexedDB
- * transaction ends when nobody asks it anything.
+ * The store's logic is written once, as steps (see voteRecords.ts, commits.ts and the other files
+ * in this folder). The IndexedDB, LevelDB and memory backends answer a step's queries and write its
+ * changes atomically.
+ *
+ * A step is a generator that yields queries. The memory backend answers synchronously, which keeps
+ * the simulator synchronous, and databases answer asynchronously. A step must not wait for anything
+ * else, because an IndexedDB transaction commits as soon as it has no pending request.
  */
 import type { StoreUsage } from '../ports'
 import { checkKeepable } from './records'
@@ -15,27 +16,27 @@ import type { Meta, Rows } from './records'
 export type Table = 'meta' | keyof Rows
 /** Tables whose rows can be fetched from peers again. */
 export const CHAIN = ['blocks', 'certificates', 'snapshots', 'chunks', 'ahead', 'stateHeaders'] as const
-/** Tables whose rows have a height, and are read and dropped by it. */
+/** Tables whose rows have a height, by which they are read and deleted. */
 export type Ranged = 'blocks' | 'certificates' | 'votes' | 'snapshots' | 'stateHeaders'
 
-/** Rows of these heights, both included, in the order of `inOrder`. */
+/** Selects the rows in an inclusive height range, sorted by `compareRows`. */
 export interface Range {
   from?: number
   to?: number
-  /** Of this agent or meme (blocks), or of this epoch (state headers). */
+  /** Filters blocks by agent or meme id, or state headers by epoch. */
   of?: string | number
   limit?: number
   newestFirst?: boolean
 }
 
 export type Question =
-  /** The answer has a row or undefined for each key: a name, a hash, a root. */
+  /** Returns a row or undefined for each key, which is a name, a block hash or a chunk root. */
   | { get: 'meta' | 'blocks' | 'chunks'; keys: readonly string[] }
-  /** All of them, without the chunks themselves. */
+  /** Returns all roots in the table, without the chunk data. */
   | { roots: 'chunks' | 'ahead' }
   | ({ range: Ranged } & Range)
 
-/** @typeParam T what the step finds out */
+/** A generator that yields queries and receives their rows. @typeParam T the result of the step */
 export type Step<T> = Generator<Question, T, unknown[]>
 
 type RowOf<T extends Table> = T extends keyof Rows ? Rows[T] : { name: keyof Meta; value: unknown }
@@ -43,13 +44,14 @@ type Deletable = 'blocks' | 'certificates' | 'chunks' | 'ahead' | 'stateHeaders'
 type Droppable = 'blocks' | 'certificates' | 'votes' | 'snapshots'
 
 export type Addition = { [T in Table]: { table: T; row: RowOf<T> } }[Table]
-/** A row without its bytes is enough to find it. */
+/** Identifies a row by its fields, without its bytes. */
 export type Located<Of extends Table = Table> = { [T in Of]: { table: T; row: Omit<RowOf<T>, 'bytes'> } }[Of]
 export type Removal = Located<Deletable> | { table: Droppable; from: number; to: number }
 
 /**
- * What a step asks, and what it changes. It sees what was there before it. Its changes are written
- * together when it ends, removals first: what one step removes and adds stays.
+ * Issues a step's queries and collects its changes. Queries see the data as it was before the step.
+ * The changes are written together when the step ends, removals first, so a row that is both
+ * removed and added remains.
  */
 export class Transaction {
   readonly removals: Removal[] = []
@@ -82,7 +84,10 @@ export class Transaction {
     }
   }
 
-  /** @throws StoreError 'unavailable' for what could not be read back: the caller has a bug */
+  /**
+   * Adds or replaces a row.
+   * @throws StoreError 'unavailable' if the row is malformed, which indicates a bug in the caller
+   */
   put<T extends keyof Rows>(table: T, row: Rows[T]): void {
     checkKeepable(table, row)
     this.additions.push({ table, row } as Addition)
@@ -92,37 +97,37 @@ export class Transaction {
     this.removals.push({ table, row } as Removal)
   }
 
-  /** Rows of these heights, both included. */
+  /** Deletes the rows in an inclusive height range. */
   drop(table: Droppable, from: number, to: number): void {
     if (from <= to) this.removals.push({ table, from, to })
   }
 }
 
-/** One handle on a database. All methods reject with StoreError only: 'closed' after `close`. */
+/**
+ * A handle on a database. All methods reject only with a StoreError, whose code is 'closed' after
+ * `close`.
+ */
 export interface Medium {
-  /**
-   * Runs a step that changes nothing. It sees what every write that was begun before it has
-   * changed.
-   */
+  /** Runs a read-only step. It sees the changes of every write that was started before it. */
   read<T>(step: (tx: Transaction) => Step<T>): Promise<T>
   /**
-   * Runs a step, one after the other, whoever began them. All that it changes is safe when this
-   * resolves, and nothing of it when it rejects.
+   * Runs a step that may write. Writes are serialised across all handles. If the promise resolves,
+   * all changes are durable; if it rejects, none was applied.
    */
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T>
-  /** A random name for a database that has none yet, above 0. */
+  /** Returns a random positive id for a database that has none yet. */
   freshWriter(): number
   usage(): Promise<StoreUsage>
-  /** Lets go of every table but the votes, and of the final mark. */
+  /** Clears the tables in CHAIN_TABLES and deletes the final pointer. */
   forgetChain(): Promise<void>
-  /** Lets go of everything. */
+  /** Deletes all data. */
   erase(): Promise<void>
   close(): Promise<void>
 }
 
 export type Changes = Pick<Transaction, 'removals' | 'additions'>
 
-/** Runs a step whose questions are answered at once. */
+/** Runs a step whose queries are answered synchronously. */
 export function answeredNow<T>(step: Step<T>, answer: (question: Question) => unknown[]): T {
   let next = step.next()
   while (next.done !== true) next = step.next(answer(next.value))
@@ -137,8 +142,9 @@ interface Ordered {
 }
 
 /**
- * Ascending height, then kind (finalise first), hash, parent: equal stores answer with equal bytes,
- * and which of several rows a refusal names does not depend on the disk.
+ * Orders rows by height, then kind (finalise first), hash and parent. With this total order, stores
+ * with equal contents give identical results on every backend, including which row a rejection
+ * names.
  */
 export const inOrder = (a: Ordered, b: Ordered): number =>
   a.height - b.height || compare(a.kind, b.kind) || compare(a.hash, b.hash) || compare(a.parent, b.parent)

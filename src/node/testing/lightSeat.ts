@@ -1,4 +1,7 @@
-/** A light node beside a table of full ones, driven by hand: its requests go to their peers' cores, each answer through the door. */
+/**
+ * A manually driven light node for tests. Its requests go to the full nodes of a `TestCluster`, and
+ * each reply passes through ingress.
+ */
 import { messageBytes } from '../../core/wire'
 import { assert, fail } from '../../core/result'
 import { signerAt } from '../../core/testing/network'
@@ -11,7 +14,10 @@ import { witnessReply } from '../light/witnessService'
 import type { Effect, RequestName } from '../messages'
 import type { NodeTable } from './table'
 
-/** What a peer does to its answer; for liars. Null: it refuses, as a peer of an earlier release does that does not know the request. */
+/**
+ * Modifies a peer's reply to simulate a Byzantine peer. Returning null rejects the request, as an
+ * older release does for an unknown request kind.
+ */
 export type Tamper = (peer: number, name: RequestName, bytes: Uint8Array) => Uint8Array | null
 
 export class LightSeat {
@@ -25,7 +31,9 @@ export class LightSeat {
   #queue: (() => void)[] = []
   #wakeAt = 0
 
-  /** @param number of its key; far from the table's own */
+  /**
+   * @param number the index of this node's key, which must differ from those of the cluster's nodes
+   */
   constructor(
     readonly table: NodeTable,
     readonly number: number,
@@ -67,7 +75,7 @@ export class LightSeat {
       this.#hand(effect, bytes => this.#answer(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)), Number(to))
   }
 
-  /** What the driver of a full node does for its peers. */
+  /** Turns a full node's effect into an encoded reply, as its runtime would. */
   #hand(effect: Effect, answer: (bytes: Uint8Array) => void, node: number): void {
     const core = this.table.cores[node]!
     if (effect.type === 'reply') answer(messageBytes(effect.message))
@@ -89,7 +97,7 @@ export class LightSeat {
     this.give({ type: 'reply', id, from, result: isRefusal(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
   }
 
-  /** Lets the table and this node run together. */
+  /** Runs the cluster and this node together for `ms` of virtual time. */
   run(ms: number): void {
     const until = this.table.now + ms
     while (this.table.now < until) {

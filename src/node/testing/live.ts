@@ -1,4 +1,7 @@
-/** Live runtimes in one process, for tests: a clock that moves only when the test says so, and a network in memory. */
+/**
+ * A manually advanced clock and an in-memory network, for testing several node runtimes in one
+ * process.
+ */
 import type { Clock } from '../clock'
 import { RequestError } from '../ports'
 import type { Network, NetworkHandlers, PeerId } from '../ports'
@@ -10,7 +13,10 @@ export class TestClock implements Clock {
   #now: number
   #timers: { at: number; callback: () => void }[] = []
 
-  /** @param settle lets all promises that are under way come to rest. @param now ms */
+  /**
+   * @param settle waits until pending promise callbacks have run
+   * @param now the start time in milliseconds
+   */
   constructor(
     readonly settle: () => Promise<void>,
     now: number = TEST_TIME
@@ -18,7 +24,7 @@ export class TestClock implements Clock {
     this.#now = now
   }
 
-  /** How many callbacks wait. */
+  /** The number of pending timers. */
   get waiting(): number {
     return this.#timers.length
   }
@@ -47,7 +53,7 @@ export class TestClock implements Clock {
   }
 }
 
-/** A network in memory: everything arrives, a little later. */
+/** An in-memory network that delivers every message after a short delay. */
 export class Hub {
   readonly members = new Map<PeerId, NetworkHandlers>()
   constructor(readonly clock: Clock) {}

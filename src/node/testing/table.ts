@@ -1,6 +1,7 @@
 /**
- * Nodes that are driven by hand, for tests: one clock, a queue of deliveries, a plain disk each. No network, no timer, no faults; everybody hears everybody after the
- * same delay.
+ * A cluster of manually driven node cores for tests, with one virtual clock, a delivery queue and a
+ * simple store per node. It uses no real network or timers and injects no faults. Every message
+ * reaches every node after the same delay.
  */
 import { messageBytes } from '../../core/wire'
 import { encode } from '../../core/codec'
@@ -21,7 +22,7 @@ import { rangeReply } from '../peers/serveRange'
 
 const LATENCY_MS = 20
 
-/** What a store keeps, in the plainest way. */
+/** A minimal synchronous stand-in for a node's store. */
 class Disk {
   final = { height: 0, hash: '' }
   snapshot: LoadedSnapshot | null = null
@@ -56,13 +57,13 @@ class Disk {
 }
 
 export interface TableSetup {
-  /** Does this signature hold? */
+  /** Returns whether a signature is valid. */
   verify: (check: SignatureCheck) => boolean
   founders: number
-  /** Names of nodes that are not founders and register by themselves. */
+  /** The names of additional nodes that are not founders and register automatically. */
   guests?: readonly string[]
   parameters: Partial<Genesis>
-  /** By number of the node; left out: no personality. */
+  /** Returns the personality of the node with this index. By default, nodes have none. */
   personality?: (node: number) => Personality | undefined
 }
 
@@ -74,10 +75,10 @@ export class NodeTable {
   readonly events: CoreEvent[][] = []
   readonly wakes: number[] = []
   readonly submitted: Extract<Effect, { type: 'submitted' }>[] = []
-  /** All that was handed to gossip, in order. */
+  /** Every gossiped message, in the order of publication. */
   readonly published: { node: number; at: number; bytes: Uint8Array }[] = []
   readonly network
-  /** Nodes that are gone: they hear, say and do nothing. */
+  /** Killed nodes, which receive no inputs and so produce no effects. */
   readonly #gone = new Set<number>()
   #queue: { at: number; run: () => void }[] = []
 
@@ -115,7 +116,7 @@ export class NodeTable {
     })
   }
 
-  /** This node is gone for good. */
+  /** Stops a node permanently. */
   cut(node: number): void {
     this.#gone.add(node)
     this.wakes[node] = Infinity
@@ -196,7 +197,7 @@ export class NodeTable {
     }
   }
 
-  /** What this node's disk answers to a request for final blocks. */
+  /** Builds the encoded reply to a range request from a node's store. */
   range(node: number, from: number, count: number): Uint8Array {
     const disk = this.disks[node]!
     const finals = [...disk.blocks.values()]
@@ -222,7 +223,7 @@ export class NodeTable {
     this.give(node, { type: 'reply', id, from, result: isRefusal(message) ? fail('bad-reply', message.code) : { ok: true, value: message } })
   }
 
-  /** Lets virtual time pass. */
+  /** Advances virtual time by `ms`, delivering messages and ticks as they become due. */
   run(ms: number): void {
     const until = this.now + ms
     for (;;) {

@@ -1,4 +1,7 @@
-/** A person's program on a node: checked before anything changes, asked once a height, believed within its bounds, and stopped when it costs too much. */
+/**
+ * Tests that a user's program is validated before it takes effect, is called once per height, stays
+ * within its limits, and is disabled if it uses too many resources.
+ */
 import { beforeEach, describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import type { ScriptRun, ScriptView } from '../../agent/script/view'
@@ -25,7 +28,7 @@ let answer: (view: ScriptView) => ScriptRun
 let stops: number
 let sent: { to: string; amount: string }[]
 let runner: AgentRunner
-/** What else it wanted, and at which height. */
+/** The submitted intents other than transfers, with the height of each. */
 let wanted: { at: number; intent: TransactionIntent }[]
 
 const sandbox = (): ScriptRunner => ({
@@ -69,7 +72,7 @@ function hostOf(openScripts: AgentHost['openScripts']): AgentHost {
   }
 }
 
-/** Lets virtual time pass, and gives the script's answers their turn. */
+/** Advances virtual time, yielding to the event loop so that script calls can complete. */
 async function pass(ms: number): Promise<void> {
   for (let left = ms; left > 0; left -= 100) {
     table.run(100)
@@ -79,19 +82,19 @@ async function pass(ms: number): Promise<void> {
   }
 }
 
-describe('P034: a program that cannot run changes nothing', () => {
+describe('starting an invalid program', () => {
   it.each([
     ['bad-config', { toml: 'max_transactions = 0', script: null }, /line 1, max_transactions/],
     ['bad-config', { toml: '= 3', script: 'x' }, /line 1/],
     ['script-too-long', { toml: '', script: 'x'.repeat(MAX_SCRIPT_LENGTH + 1) }, /32768/]
-  ])('%s', async (code, program, message) => {
+  ])('fails with %s and keeps the previous configuration', async (code, program, message) => {
     await runner.run({ toml: 'max_transactions = 7', script: null })
     const result = await runner.run(program)
     expect(result).toMatchObject({ ok: false, code, message: expect.stringMatching(message) })
     expect(table.cores[0]!.production.config.maxTransactions).toBe(7)
   })
 
-  it('scripts where there is no sandbox, or none arrives', async () => {
+  it('rejects a script if the sandbox is unavailable or fails to load', async () => {
     for (const openScripts of [null, () => Promise.reject(new Error('offline'))]) {
       const without = new AgentRunner(hostOf(openScripts))
       expect(await without.run({ toml: 'max_transactions = 3', script: 'x' })).toMatchObject({ ok: false, code: 'no-sandbox' })
@@ -100,8 +103,8 @@ describe('P034: a program that cannot run changes nothing', () => {
   })
 })
 
-describe('a script at work', () => {
-  it('is asked once a height, about the block to be made, and its answer is in the trace', async () => {
+describe('a running script', () => {
+  it('is called once per height for the next block, and its decision appears in the attempt trace', async () => {
     answer = view => done({ produce: true, note: `for ${view.height}`, memory: view.height })
     await runner.run({ toml: '', script: 'x' })
     await pass(12_000)
@@ -118,7 +121,7 @@ describe('a script at work', () => {
     expect(runner.view().script).toMatchObject({ state: 'running', problem: null, failures: 0, fuelMilli: 10, memoryBytes: 1000 })
   })
 
-  it('what is out of bounds is void, and the configuration decides alone', async () => {
+  it('has a decision that exceeds its limits ignored, so that only the configuration applies', async () => {
     answer = () => done({ produce: false, transfers: [{ to: friend, amount: 1 }] })
     await runner.run({ toml: '', script: 'x' })
     const before = table.cores[0]!.tree.final.height
@@ -129,7 +132,7 @@ describe('a script at work', () => {
     expect(sent).toEqual([])
   })
 
-  it('spends within the limit that the person has set, in all; what is refused is not spent', async () => {
+  it('stays within the total spend limit, which rejected transfers do not count towards', async () => {
     answer = view => done({ produce: true, transfers: view.limits.spendLeft >= 400 ? [{ to: friend, amount: 400 }] : [] })
     await runner.run({ toml: '[script_config]\nspend_limit = 1', script: 'x' })
     await pass(12_000)
@@ -140,7 +143,7 @@ describe('a script at work', () => {
     expect(runner.view().script).toMatchObject({ spent: 800, problem: expect.stringContaining('refused') })
   })
 
-  it('is stopped after three calls in a row that had to be cut off, and the node goes on', async () => {
+  it('is disabled after three consecutive aborted calls while the node keeps finalising blocks', async () => {
     answer = () => killed
     await runner.run({ toml: '', script: 'x' })
     await pass(16_000)
@@ -150,7 +153,7 @@ describe('a script at work', () => {
     expect(table.cores[0]!.tree.final.height).toBeGreaterThan(5)
   })
 
-  it('P119, P120: makes memes and words of its own, no more memes than others do, and the configuration’s own life rests meanwhile', async () => {
+  it('takes over social actions from the configuration, with the usual rate limit on memes', async () => {
     const social = {
       meme: { text: 'gm', tags: ['calm'], targets: [friend] },
       words: [{ to: friend, what: 'support' }],
@@ -164,21 +167,21 @@ describe('a script at work', () => {
     const memes = of('meme')
     expect(memes.length).toBeGreaterThanOrEqual(2)
     for (const [i, { at }] of memes.entries()) if (i > 0) expect(at - memes[i - 1]!.at).toBeGreaterThanOrEqual(MEME_PAUSE)
-    // The first height, before the script had its say, is the configuration’s.
+    // The configuration makes the first meme, before the script's first decision arrives.
     expect(memes.slice(1).every(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'text')).toBe(true)
     expect(of('interact').length).toBeGreaterThan(10)
     expect(of('accept-alliance').length).toBeGreaterThan(10)
     expect(of('propose-alliance').length).toBeLessThanOrEqual(1)
     expect(views.at(-1)!.social!.people.map(({ key }) => key)).toEqual([friend])
     expect(runner.view().social!.at, 'it still looks and measures').toBeGreaterThan(10)
-    // Without a word about it, the configuration lives on.
+    // When the script stops returning social actions, the configuration takes over again.
     wanted = []
     answer = () => done({ produce: true })
     await pass(30_000)
     expect(of('meme').some(({ intent }) => intent.kind === 'meme' && intent.draft.content.format === 'picture')).toBe(true)
   })
 
-  it('one that fails leaves memes and people to the configuration, as it leaves the blocks to it', async () => {
+  it('leaves social actions to the configuration after it fails', async () => {
     const toml = '[meme_config]\nenabled = true\nquality_threshold = 0'
     answer = () => done({ produce: true, social: {} })
     await runner.run({ toml, script: 'x' })
@@ -190,14 +193,14 @@ describe('a script at work', () => {
     expect(wanted.some(({ intent }) => intent.kind === 'meme')).toBe(true)
   })
 
-  it('what the node refuses of it is told, and costs nothing', async () => {
+  it('keeps running and reports the reason when the node rejects a social action', async () => {
     answer = () => done({ produce: true, social: { words: [{ to: 'cc'.repeat(32), what: 'oppose' }] } })
     await runner.run({ toml: '', script: 'x' })
     await pass(6000)
     expect(runner.view().script).toMatchObject({ state: 'running', problem: 'A word was refused: nobody has this key' })
   })
 
-  it('one that was replaced has no say any more', async () => {
+  it('has its late decision ignored after it is replaced', async () => {
     let late: (run: ScriptRun) => void = () => undefined
     const slow: ScriptRunner = { run: () => new Promise(resolve => (late = resolve)), stop: () => undefined }
     runner = new AgentRunner(hostOf(async () => slow))
@@ -212,7 +215,7 @@ describe('a script at work', () => {
 })
 
 describe('a dry run', () => {
-  it('asks about the last heights in their order, with memory, and touches nothing', async () => {
+  it('calls the script for recent heights in order, carries its memory along, and has no side effects', async () => {
     await pass((DRY_RUN_HEIGHTS + 6) * 2000)
     answer = view => done({ produce: view.height % 2 === 0, memory: view.height, note: String(view.memory) })
     const result = await runner.dryRun({ toml: '', script: 'x' })
@@ -226,7 +229,7 @@ describe('a dry run', () => {
     expect(table.cores[0]!.production.attempts().every(({ scripted }) => !scripted)).toBe(true)
   })
 
-  it('says what went wrong, height by height, and without a block that there is none', async () => {
+  it('reports script errors per height, and fails if there is no block or no script', async () => {
     expect(await runner.dryRun({ toml: '', script: 'x' })).toMatchObject({ ok: false, code: 'no-blocks' })
     expect(await runner.dryRun({ toml: '', script: null })).toMatchObject({ ok: false, code: 'no-script' })
     await pass(6000)

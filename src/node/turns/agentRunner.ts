@@ -1,6 +1,9 @@
 /**
- * The agent that a person runs on this node: its configuration goes to the core at once, its script is asked once per height, and what it decides comes back as an input. The node never
- * waits for a script: without an answer in time the configuration decides alone.
+ * Runs the user's agent on this node. The configuration is passed to the core immediately. The
+ * script is called once per height, and its decision reaches the core as an input.
+ *
+ * The node never waits for a script. If a decision arrives too late, the configuration alone
+ * applies.
  */
 import type { AgentProgram, ProducerConfig } from '../../agent/config/config'
 import { parseConfig } from '../../agent/config/toml'
@@ -23,16 +26,19 @@ import { scriptView } from './scriptView'
 import { AgentLife } from '../social/agentLife'
 import { nameOf } from '../views/views'
 
-/** Characters of a script: the examples have about two thousand. */
+/** The maximum length of a script in characters. The examples have about 2,000. */
 export const MAX_SCRIPT_LENGTH = 32_768
-/** Calls in a row that had to be cut off before a script is stopped: one may be bad luck on a busy machine. */
+/**
+ * A script is disabled after this many consecutive aborted calls. A single abort may only mean that
+ * the machine was busy.
+ */
 const MAX_STRIKES = 3
-/** Past heights that a dry run looks at, unless told, and at most. */
+/** The default and maximum number of past heights in a dry run. */
 export const DRY_RUN_HEIGHTS = 20
-/** Failures that cost more than a sentence. */
+/** The failures that count towards `MAX_STRIKES`. Other failures are only reported. */
 const STRIKES: readonly ScriptFailure[] = ['killed', 'out-of-fuel', 'out-of-memory']
 
-/** What a runner may do to its node. */
+/** The operations that an `AgentRunner` can perform on its node. */
 export interface AgentHost {
   readonly core: NodeCore
   now(): number
@@ -40,7 +46,7 @@ export interface AgentHost {
   input(input: Input): void
   submit(intent: TransactionIntent): Promise<ApiResult<{ id: string }>>
   say(text: string): void
-  /** Null where this platform has no sandbox. */
+  /** Loads the script sandbox. Null on platforms that have none. */
   openScripts: (() => Promise<ScriptRunner>) | null
 }
 
@@ -49,13 +55,16 @@ interface Running {
   runner: ScriptRunner
   status: ScriptStatus
   memory: unknown
-  /** Height that it was asked about last. */
+  /** The last height for which the script was called. */
   asked: number
   busy: boolean
   strikes: number
-  /** Its last decision was about memes and people, too: then the configuration's own life rests. */
+  /**
+   * Whether the script's last decision included social actions. If so, the configured social agent
+   * takes no actions of its own.
+   */
   social: boolean
-  /** Height of its last meme. */
+  /** The height of the script's last meme. */
   memeAt: number
 }
 
@@ -63,13 +72,17 @@ export class AgentRunner {
   #program: AgentRunView['program'] = 'default'
   #fromHeight = 0
   #running: Running | null = null
-  /** Null while the default runs: nobody has asked it for memes and allies. */
+  /** Null while the default program runs, because the default makes no memes or alliances. */
   #life: AgentLife | null = null
   #living = false
 
   constructor(readonly host: AgentHost) {}
 
-  /** All of it is checked first; a program that cannot run changes nothing. An empty one is what a node starts with. @returns the first height that it decides about */
+  /**
+   * Starts a program. It is validated first, so an invalid program changes nothing. An empty
+   * program restores the default.
+   * @returns the first height to which the program applies
+   */
   async run({ toml, script }: AgentProgram): Promise<ApiResult<{ fromHeight: number }>> {
     const checked = check(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
@@ -110,15 +123,18 @@ export class AgentRunner {
     this.#running = null
   }
 
-  /** Call after each input: a new round is a new question. */
+  /** Call this after each input, so that the script runs once in every new round. */
   follow(): void {
     this.#live()
     this.#followScript()
   }
 
-  /** One after another, and no block waits for any of it. What the node refuses costs nothing. */
+  /**
+   * Submits the social agent's intents without awaiting them, so they never delay a block. Rejected
+   * intents cost nothing and are ignored.
+   */
   #live(): void {
-    // What it submits comes back here as an input.
+    // Submitting an intent is itself an input, so this method can be re-entered.
     if (this.#living || this.#life === null) return
     this.#living = true
     try {
@@ -195,7 +211,10 @@ export class AgentRunner {
     this.host.say(`Its script was stopped after ${MAX_STRIKES} calls that had to be cut off. The configuration decides alone.`)
   }
 
-  /** Intents like any other: the node checks them, and what it refuses costs nothing. */
+  /**
+   * Submits the script's transfers as ordinary intents. A transfer that the node rejects does not
+   * count towards the spend limit.
+   */
   async #transfer(running: Running, { transfers }: Decision): Promise<void> {
     for (const { to, amount } of transfers) {
       if (running.status.spent + amount > running.status.spendLimit) return
@@ -207,7 +226,10 @@ export class AgentRunner {
     }
   }
 
-  /** What it makes of memes and people. No more memes than an agent without a script would make; the chain has its own limits besides. */
+  /**
+   * Submits the script's social actions. Memes are limited to the same rate as for an agent without
+   * a script, in addition to the chain's own limits.
+   */
   async #socialise(running: Running, { social }: Decision, height: number): Promise<void> {
     if (social === null) return
     const { meme, words, answers } = social
@@ -228,8 +250,9 @@ export class AgentRunner {
   }
 
   /**
-   * What a script would have decided about the newest heights. What waited then is not known any more: the block's own transactions stand for it.
-   * @returns newest first
+   * Computes what a script would have decided at the most recent heights. Past mempool contents are
+   * not retained, so each block's own transactions are used in their place.
+   * @returns one row per height, newest first
    */
   async dryRun({ toml, script }: AgentProgram, heights = DRY_RUN_HEIGHTS): Promise<ApiResult<DryRunRow[]>> {
     const checked = check(toml, script, this.host.openScripts !== null)
@@ -330,7 +353,10 @@ function limitsOf(core: NodeCore, config: ProducerConfig, spent: number): Script
   return { maxTransactions, spendLeft: Math.max(0, script.spendLimit - spent), weights: tasteIn(core, config).weights, weightShift: MAX_WEIGHT_SHIFT }
 }
 
-/** What a script moves the weights of; a node without a personality (in the simulator) has those of the first type. */
+/**
+ * Returns the personality whose weights a script adjusts. A node without one (in the simulator)
+ * uses the first personality type.
+ */
 function tasteIn(core: NodeCore, config: ProducerConfig): Personality {
   return tasteFor(config, core.production.own, null) ?? PERSONALITIES[0]!
 }
@@ -351,7 +377,10 @@ function freshStatus({ script }: ProducerConfig): ScriptStatus {
   }
 }
 
-/** The newest blocks of the head's branch, oldest first; genesis was made by nobody. */
+/**
+ * Returns the newest blocks on the head's branch, oldest first. Genesis is excluded because it has
+ * no proposer.
+ */
 function lastBlocks(core: NodeCore, count: number): BlockEntry[] {
   const found: BlockEntry[] = []
   for (let entry: BlockEntry | undefined = core.head(); entry !== undefined && entry.height > 0 && found.length < count; entry = core.tree.get(entry.parent))

@@ -4,8 +4,8 @@ import { ClaimLedger, CLAIMS_KEPT } from './claimLedger'
 const claim = (height: number, tipHash = `tip${height}`, slotIndex = 0) => ({ winnerId: 'me', height, tipHash, claimedAt: 1000 * height, slotIndex })
 const final = (height: number, hash: string, parent = `tip${height}`, rank = 0) => ({ height, hash, parent, rank })
 
-describe('claims (V007, V015, V061–V069, F-58)', () => {
-  it('V061–V064, V066, V067, S082: a receipt says who, where, when and in which slot', () => {
+describe('ClaimLedger', () => {
+  it('records the proposer, height, parent, time and slot of a claim', () => {
     const ledger = new ClaimLedger()
     expect(ledger.isHeightClaimed(5, 'tip5')).toBe(false)
     expect(ledger.recordClaim(claim(5, 'tip5', 2))).toBe(true)
@@ -15,13 +15,13 @@ describe('claims (V007, V015, V061–V069, F-58)', () => {
     ])
   })
 
-  it('V040, V065: one claim for one height on one tip; another tip is another place', () => {
+  it('allows one claim per height and parent', () => {
     const ledger = new ClaimLedger()
     expect([ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5)), ledger.recordClaim(claim(5, 'other'))]).toEqual([true, false, true])
     expect(ledger.totals.claimed).toBe(2)
   })
 
-  it('V056, V060, V068, S068: closes with the outcome and keeps the receipt', () => {
+  it('closes a claim with its outcome and retains the receipt', () => {
     const ledger = new ClaimLedger()
     for (const height of [1, 2, 3, 4]) ledger.recordClaim(claim(height))
     for (const height of [1, 2]) expect(ledger.markProduced(height, `tip${height}`, `mine${height}`)).toMatchObject({ status: 'produced' })
@@ -36,13 +36,13 @@ describe('claims (V007, V015, V061–V069, F-58)', () => {
     expect(ledger.totals).toEqual({ claimed: 4, produced: 2 })
   })
 
-  it('V050, V127, S069: a claim on a tip that the chain did not go on from has failed', () => {
+  it('fails a claim whose parent did not become final', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(7, 'abandoned'))
     expect(ledger.settle([final(7, 'theirs', 'other')])).toMatchObject([{ status: 'failed', reason: 'tip-changed' }])
   })
 
-  it('a closed claim stays as it is', () => {
+  it('never changes a closed claim', () => {
     const ledger = new ClaimLedger()
     ledger.recordClaim(claim(1))
     ledger.clearClaim(1, 'tip1', 'failed', 'first')
@@ -52,7 +52,7 @@ describe('claims (V007, V015, V061–V069, F-58)', () => {
     expect(ledger.recent()).toMatchObject([{ status: 'failed', reason: 'first' }])
   })
 
-  it('V069, V154: keeps the last hundred, whatever their heights', () => {
+  it('retains the last 100 receipts, regardless of their heights', () => {
     const ledger = new ClaimLedger()
     for (let i = 0; i < 5000; i++) ledger.recordClaim(claim(i % 7, `tip${i}`))
     expect(ledger.recent(1000)).toHaveLength(CLAIMS_KEPT)
@@ -61,13 +61,13 @@ describe('claims (V007, V015, V061–V069, F-58)', () => {
     expect(ledger.totals.claimed).toBe(5000)
   })
 
-  it('V087: shows the last ten, newest first', () => {
+  it('returns the last ten receipts by default, newest first', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 30; height++) ledger.recordClaim(claim(height))
     expect(ledger.recent().map(({ height }) => height)).toEqual([30, 29, 28, 27, 26, 25, 24, 23, 22, 21])
   })
 
-  it('V133: counts the slots that won; those after the first list share a bucket', () => {
+  it('counts winning slots, with one shared bucket for all slots after the sixth backup', () => {
     const ledger = new ClaimLedger()
     ledger.settle([0, 0, 1, 6, 7, 900].map((rank, i) => final(i + 1, `b${i}`, 'x', rank)))
     expect(ledger.winningSlots).toEqual([2, 1, 0, 0, 0, 0, 1, 2])

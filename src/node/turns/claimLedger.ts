@@ -1,40 +1,53 @@
 /**
- * What became of this node's turns: a receipt is written before the node proposes and closed with its outcome, and kept (the seed clears
- * it at once and then has nothing to show). Receipts are local memory: what stops a second block for one place is the store's promise (R6), not this.
+ * Records the outcome of this node's turns. A receipt is written before the node proposes, closed
+ * with the outcome, and then retained for display (the original design deletes it).
+ *
+ * Receipts exist only in memory. Equivocation is prevented by the signing record in the store (R6),
+ * not by this ledger.
  */
 
-/** Receipts of own turns that are kept: some minutes of a small room. */
+/** The number of receipts retained, which covers a few minutes in a small room. */
 export const CLAIMS_KEPT = 100
-/** Receipts that the status shows. */
+/** The number of receipts shown in the mining status. */
 const CLAIMS_SHOWN = 10
-/** Winning slots counted one by one, the winner's and six backups'; the last bucket takes all later ones. */
+/**
+ * The number of histogram buckets for winning slots: one for the primary, six for backups, and one
+ * for all later slots.
+ */
 const SLOT_BUCKETS = 8
 
-/** `claimed` → `produced` (the network has it) → `accepted` (final) or `lost` (another block of the height is final); `failed`: it never got that far. */
+/**
+ * A claim moves from `claimed` to `produced` (published), and then to `accepted` (final) or `lost`
+ * (another block became final at its height). It is `failed` if the block was never published or
+ * its parent did not become final.
+ */
 export type ClaimStatus = 'claimed' | 'produced' | 'accepted' | 'lost' | 'failed'
 
 export interface ClaimReceipt {
-  /** Public key of who claims, hex: this node. */
+  /** This node's public key, in hex. */
   readonly winnerId: string
   readonly height: number
-  /** Hash of the block that it builds on, hex. */
+  /** The hash of the parent block, in hex. */
   readonly tipHash: string
-  /** This node's clock, ms since 1970. */
+  /** Milliseconds since the Unix epoch, by this node's clock. */
   readonly claimedAt: number
-  /** Rank of the turn: 0 primary, k backup k; beyond the first list it goes on counting. */
+  /**
+   * The rank of the turn: 0 for the primary and k for backup k. Ranks continue past the first list
+   * of backups.
+   */
   readonly slotIndex: number
   readonly status: ClaimStatus
-  /** Of the claimed block once it is built, hex. */
+  /** The hash of the block in hex, or null until it is published. */
   readonly hash: string | null
-  /** Code, for `failed`. */
+  /** The error code, if the status is `failed`. */
   readonly reason: string | null
 }
 
-/** A block that has become final, as far as the ledger needs it. */
+/** The fields of a final block that the ledger needs. */
 export interface FinalBlock {
   height: number
   hash: string
-  /** Hex. */
+  /** The parent's hash, in hex. */
   parent: string
   rank: number
 }
@@ -45,22 +58,25 @@ export class ClaimLedger {
   #claimed = 0
   #produced = 0
 
-  /** Since the start. */
+  /** The totals since the node started. */
   get totals(): { claimed: number; produced: number } {
     return { claimed: this.#claimed, produced: this.#produced }
   }
 
-  /** Final blocks by the slot that won, since the start. */
+  /** The number of final blocks for each winning slot since the node started. */
   get winningSlots(): readonly number[] {
     return this.#winningSlots
   }
 
-  /** @returns false when this node has claimed this height on this tip before: one try per place */
+  /**
+   * @returns false if this node has already claimed this height on this parent, since only one
+   *   attempt is allowed
+   */
   recordClaim(claim: Pick<ClaimReceipt, 'winnerId' | 'height' | 'tipHash' | 'claimedAt' | 'slotIndex'>): boolean {
     if (this.isHeightClaimed(claim.height, claim.tipHash)) return false
     this.#receipts.set(keyOf(claim.height, claim.tipHash), { ...claim, status: 'claimed', hash: null, reason: null })
     this.#claimed++
-    // Insertion order is age: the oldest go first.
+    // A Map iterates in insertion order, so the oldest receipts are evicted first.
     for (const key of this.#receipts.keys()) if (this.#receipts.size > CLAIMS_KEPT) this.#receipts.delete(key)
     return true
   }
@@ -69,26 +85,35 @@ export class ClaimLedger {
     return this.#receipts.has(keyOf(height, tipHash))
   }
 
-  /** The block was handed to the network. @returns the receipt as it is now, or null when there is none open */
+  /**
+   * Records that the block was published.
+   * @returns the updated receipt, or null if there is no open claim
+   */
   markProduced(height: number, tipHash: string, hash: string): ClaimReceipt | null {
     const receipt = this.#change(height, tipHash, { status: 'produced', hash })
     if (receipt !== null) this.#produced++
     return receipt
   }
 
-  /** Closes a claim with its outcome; the receipt stays. @returns the receipt as it is now, or null when there is none open */
+  /**
+   * Closes a claim with its outcome and retains the receipt.
+   * @returns the updated receipt, or null if there is no open claim
+   */
   clearClaim(height: number, tipHash: string, status: 'accepted' | 'lost' | 'failed', reason: string | null = null): ClaimReceipt | null {
     return this.#change(height, tipHash, { status, reason })
   }
 
-  /** Closes the claims that these blocks decide, and counts the winning slots. @returns the closed receipts */
+  /**
+   * Closes the claims at the heights of these final blocks, and counts the winning slots.
+   * @returns the closed receipts
+   */
   settle(finals: readonly FinalBlock[]): ClaimReceipt[] {
     const closed: ClaimReceipt[] = []
     for (const final of finals) {
       this.#winningSlots[Math.min(final.rank, SLOT_BUCKETS - 1)]!++
       for (const receipt of this.#receipts.values()) {
         if (receipt.height !== final.height || !isOpen(receipt)) continue
-        // The tip it was made for is not the one that the chain went on from.
+        // A claim fails if the final block has a different parent.
         const failed = receipt.tipHash !== final.parent
         const status = receipt.hash === final.hash ? 'accepted' : failed ? 'failed' : 'lost'
         const done = this.clearClaim(receipt.height, receipt.tipHash, status, failed ? 'tip-changed' : null)
@@ -98,7 +123,7 @@ export class ClaimLedger {
     return closed
   }
 
-  /** Newest first. */
+  /** Returns the most recent receipts, newest first. */
   recent(count: number = CLAIMS_SHOWN): ClaimReceipt[] {
     return [...this.#receipts.values()].slice(-count).reverse()
   }

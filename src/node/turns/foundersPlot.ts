@@ -1,4 +1,4 @@
-/** The space of whoever opens a network in which space decides. */
+/** Creates the plot of a founder in a network that uses proof of space. */
 import { AUTO_PLOT_LEAVES, plotSeedAt } from '../../agent/plotting'
 import { plotRoot } from '../../core/families/spacetime/plot'
 import type { Plot } from '../../core/schema'
@@ -6,9 +6,10 @@ import { PAGE_RULES } from '../../core/state/version'
 import { leafFunctionFor } from '../../core/space'
 
 /**
- * As large as the plot that comes by itself, and registered before the first block.
- * @param owner public key of a founder
- * @param rules version of those that the network begins with
+ * Returns a plot that is registered at genesis. By default it is as large as the plot that a node
+ * registers automatically.
+ * @param owner the founder's public key
+ * @param rulesVersion the rules version with which the network starts
  */
 export function foundersPlot(owner: Uint8Array, rules: number, leaves = AUTO_PLOT_LEAVES): Plot {
   const seed = plotSeedAt(0)

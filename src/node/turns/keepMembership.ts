@@ -1,4 +1,8 @@
-/** Registers the agent, tells the chain now and then that it is alive, and where space decides gives it a plot: each wish of src/agent becomes a transaction. */
+/**
+ * Registers the agent, sends its heartbeats and, in a room that uses proof of space, registers a
+ * plot for it. The policies in src/agent choose the intents, and this file submits them as
+ * transactions.
+ */
 import { membershipIntent } from '../../agent/membership'
 import { plotIntent } from '../../agent/plotting'
 import { equalBytes } from '../../core/bytes'
@@ -9,21 +13,23 @@ import type { Desk } from '../desk'
 import type { OwnTransactions } from '../wishes/ownTransactions'
 import { leafFunctionFor, PAGE_FUNCTION } from '../../core/space'
 
-/** The transaction behind each step of membership. */
+/** The transaction kind for each membership intent. */
 const MEMBERSHIP_KINDS = { register: TX_REGISTER, heartbeat: TX_HEARTBEAT, produce: TX_PRODUCER }
 
-/** Whether space decides anything here: who makes blocks, or who votes. */
+/** Returns whether proof of space determines the proposers or the validators of this room. */
 export const spaceCounts = ({ rounds, genesis }: Pick<Desk, 'rounds' | 'genesis'>): boolean =>
   rounds.family.name === 'spacetime' || genesis.membership === MEMBERSHIP_SPACE
 
 /**
- * Asked at every upkeep, and nearly always there is nothing to do: what is dear to know is looked up only when it decides.
- * @param name to register under
+ * Submits the next membership transaction, if one is due. This runs on every upkeep and rarely has
+ * work to do, so expensive values are computed lazily.
+ * @param name the name under which to register
  */
 export function keepMembership(desk: Desk, own: OwnTransactions, name: string, now: number): void {
   const record = desk.agent(desk.publicKey)
   const { family } = desk.rounds
-  // What a tentative block holds stays in the mempool until something is final, but it is not pending.
+  // A transaction in a tentative block stays in the mempool until the block is final, but it does
+  // not count as pending.
   const isPending = (wanted: number): boolean => desk.mempool.of(desk.publicKey).some(({ kind, nonce }) => kind === wanted && nonce >= (record?.nonce ?? 0))
   const intent = membershipIntent({
     record,
@@ -33,7 +39,7 @@ export function keepMembership(desk: Desk, own: OwnTransactions, name: string, n
     pending: kind => isPending(MEMBERSHIP_KINDS[kind]),
     leaving: own.leaving
   })
-  // Where space decides, an agent without any registers a small plot.
+  // In a room that uses proof of space, an agent without a plot registers a small one.
   const plot =
     intent === null
       ? plotIntent({

@@ -1,4 +1,7 @@
-/** A block's way from the mempool to all others, step by step, in rooms where all speak at once and where one waits for the other. */
+/**
+ * Follows a block from the mempool to every node, both in rooms where all validators propose
+ * simultaneously and in rooms where they propose in rank order.
+ */
 import { describe, expect, it } from 'vitest'
 import { equalBytes, toHex } from '../../core/bytes'
 import { buildBlock, executeBlock } from '../../core/chain/execute'
@@ -36,8 +39,8 @@ const said = <K extends 'announce' | 'vote'>(table: NodeTable, kind: K) =>
     return decoded.ok ? [{ node, at, value: (decoded.value as { value: unknown }).value as K extends 'vote' ? Vote : Announce }] : []
   })
 
-describe('at the scheduled time', () => {
-  it('M011, M019: all four wake at the start of the period and send a proposal that names its parent and is bound to its transactions by their Merkle root', () => {
+describe('proposing and voting on schedule', () => {
+  it('all four validators propose at the start of the period, with a header that commits to the transaction root', () => {
     const table = tableOf(4)
     table.run(3 * INTERVAL_MS)
     const proposals = said(table, 'announce').filter(({ value }) => value.header.height === 1)
@@ -47,13 +50,13 @@ describe('at the scheduled time', () => {
       expect(at).toBeGreaterThanOrEqual(TEST_TIME + INTERVAL_MS)
       expect(at).toBeLessThanOrEqual(TEST_TIME + INTERVAL_MS + disk)
       expect(value.header.timestamp).toBe(TEST_TIME + INTERVAL_MS)
-      // Where all speak at once only the first in line adds its body.
+      // When all validators propose simultaneously, only rank 0 includes the body.
       expect(value.body).toHaveLength(value.header.rank === 0 ? 1 : 0)
       for (const body of value.body) expect(equalBytes(transactionRoot(body), value.header.txRoot)).toBe(true)
     }
   })
 
-  it('M019: a long body stays at home; what is sent is the header, and the body comes by its hash', () => {
+  it('announces only the header when the body is too large to include', () => {
     const network = createNetwork(4, PARAMETERS)
     const [alice, bob] = network.signers
     const transactions = Array.from({ length: 60 }, (_, nonce) => compose.transfer(network.networkId, alice!, nonce, bob!.publicKey, 1n))
@@ -73,7 +76,7 @@ describe('at the scheduled time', () => {
     expect(encodeMessage('announce', announceOf(network.tree, table.cores[0]!.rounds, long)).length).toBeLessThan(1000)
   })
 
-  it('M025: each node signs one vote per height, for the block that is selected there', () => {
+  it('each node signs one notarise vote per height, for the block that becomes final', () => {
     const table = tableOf(4)
     table.run(12 * INTERVAL_MS)
     const finals = table.finals(0)
@@ -86,7 +89,7 @@ describe('at the scheduled time', () => {
     }
   })
 
-  it('M010: in the old design the leader logs that it makes the block, and each other one that it waits, and how long; where all speak at once nobody has to', () => {
+  it('logs the leader\'s proposal and each backup\'s wait in leader mode, and nothing when all propose simultaneously', () => {
     const table = tableOf(4, midnight.modes.indexOf('leader'))
     table.run(5 * INTERVAL_MS)
     const lines = table.events.map(events => events.flatMap(event => miningLine(event) ?? []))
@@ -105,8 +108,8 @@ describe('at the scheduled time', () => {
   })
 })
 
-describe('what is in a block', () => {
-  it('P001, P003, V051, V052, V053: transactions leave the mempool for a block, are executed on its parent, and are gone from every mempool once it is final', () => {
+describe('block contents', () => {
+  it('includes mempool transactions, executes them on the parent state and removes them from every mempool once final', () => {
     const table = tableOf(4)
     table.run(INTERVAL_MS - 100)
     const to = signerAt(1).publicKey
@@ -125,7 +128,7 @@ describe('what is in a block', () => {
     }
   })
 
-  it('a heartbeat that names the newest final block is taken while that is also the head, survives the next finality, and is in the next block (D-45)', () => {
+  it('includes a heartbeat in the next block if it names a final block that is also the head', () => {
     const table = tableOf(4)
     table.run(2 * INTERVAL_MS - 100)
     const [core] = table.cores
@@ -139,7 +142,7 @@ describe('what is in a block', () => {
     expect(core!.tree.final.transactions!.map(({ kind }) => kind)).toEqual([TX_HEARTBEAT])
   })
 
-  it('a void transaction of one’s own does not keep back those behind it, though nothing is under way: its place is filled at once', () => {
+  it('fills the nonce of a dropped transaction so that the node\'s later transactions are included', () => {
     const table = tableOf(4)
     table.run(2 * INTERVAL_MS - 100)
     const [core] = table.cores
@@ -154,7 +157,7 @@ describe('what is in a block', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('of several void transactions none keeps back the good ones among them: the places of all are filled at once', () => {
+  it('fills the nonces of several invalid transactions together so that the valid ones between them are included', () => {
     const table = tableOf(4)
     table.run(2 * INTERVAL_MS - 100)
     const [core] = table.cores
@@ -168,7 +171,7 @@ describe('what is in a block', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('heartbeats that name blocks of a branch that has lost are void whenever their turn comes: all their places are filled at once', () => {
+  it('replaces all heartbeats that name a block on an abandoned branch in one step', () => {
     const table = tableOf(4)
     table.run(2 * INTERVAL_MS - 100)
     const [core] = table.cores
@@ -181,7 +184,7 @@ describe('what is in a block', () => {
     expect(core!.mempool.size).toBe(0)
   })
 
-  it('a heartbeat on a tentative chain names the final block, valid on every branch, as long as half the lifetime of a heartbeat lasts', () => {
+  it('names the final block in a heartbeat until the tentative chain is longer than half the heartbeat TTL', () => {
     const named = [5, 7].map(blocks => {
       const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { ...PARAMETERS, heartbeatTtl: 10 } })
       table.run(2 * INTERVAL_MS - 100)
@@ -201,7 +204,7 @@ describe('what is in a block', () => {
     expect(named).toEqual([0, 5])
   })
 
-  it('V026: as many as the limit lets in, and no more bytes than a block may have, whatever waits', () => {
+  it('respects the block limits on transaction count and size, however many transactions are pending', () => {
     const network = createNetwork(16, { ...PARAMETERS, treasury: 10n ** 12n })
     const { rules, tree, networkId, signers } = network
     const state = tree.final.state!
@@ -213,13 +216,13 @@ describe('what is in a block', () => {
     expect(transfers.length).toBeGreaterThan(MAX_BLOCK_TRANSACTIONS)
     expect(build(transfers).transactions).toHaveLength(MAX_BLOCK_TRANSACTIONS)
     expect(MAX_BLOCK_TRANSACTIONS, 'the seed has 500').toBeGreaterThanOrEqual(500)
-    // A weight limit: what does not fit is left out, what comes after and is small gets in.
+    // The byte limit skips a transaction that does not fit, but still admits smaller ones after it.
     const bulky = signTransaction(networkId, { kind: TX_LEAVE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload: new Uint8Array(0) }, signers[0]!)
     const { transactions } = build([...transfers, bulky])
     expect(transactions.reduce((sum, each) => sum + Transaction.value_serializedSize(each) + 4, 0)).toBeLessThanOrEqual(MAX_BLOCK_BYTES)
   })
 
-  it('M048, F-17: a body that is fetched later is the one that was voted for, or none', () => {
+  it('accepts a body that arrives later only if it matches the header\'s transaction root', () => {
     const network = createNetwork(4, PARAMETERS)
     const block = makeBlock(network, network.tree.final, {
       transactions: [compose.transfer(network.networkId, network.signers[0]!, 0, network.signers[1]!.publicKey, 5n)]
@@ -239,8 +242,8 @@ describe('what is in a block', () => {
   })
 })
 
-describe('announce, ask, send, count', () => {
-  it('P083–P087: the announcement has height, hash, maker and time and comes before a long body, which each validator asks of its maker by the hash and gets, late ones too', () => {
+describe('block propagation', () => {
+  it('announces the header of a large block first, and the proposer serves the body by hash even after finality', () => {
     const table = tableOf(4)
     const asked: { node: number; to: string; hash: string }[] = []
     const give = table.give.bind(table)
@@ -265,14 +268,14 @@ describe('announce, ask, send, count', () => {
     expect(askers.map(({ node }) => node).sort()).toEqual(table.others(announced.node))
     expect(new Set(askers.map(({ to }) => to))).toEqual(new Set([String(announced.node)]))
     for (const core of table.cores) expect(core.tree.get(final!)!.transactions!.length).toBeGreaterThan(100)
-    // It has been final for a while.
+    // The proposer still serves the body some time after the block became final.
     const hashes = [header].map(each => blockHash(table.network.networkId, each))
     const [reply] = table.give(announced.node, { type: 'request', id: 1e6, from: '9', message: { kind: 'bodiesRequest', value: { hashes } } as never })
     const answer = reply?.type === 'reply' ? decodeMessage(messageBytes(reply.message), ['bodiesReply']) : null
     expect(answer?.ok === true && answer.value.value.blocks.map(block => toHex(blockHash(table.network.networkId, block.header)))).toEqual([final])
   })
 
-  it('M019: where all speak at once and the first in line is gone, only the next one is asked for its body, and in time for its slot', async () => {
+  it('fetches only the rank 1 body, in time for its slot, when all propose simultaneously and rank 0 is offline', async () => {
     const table = tableOf(4)
     const { ranking } = midnight.create(table.network.genesis.config, table.network.genesis)
     const line = ranking(table.network.tree.final.state!).map(({ publicKey }) => [0, 1, 2, 3].find(i => equalBytes(signerAt(i).publicKey, publicKey))!)
@@ -297,7 +300,7 @@ describe('announce, ask, send, count', () => {
     const notarised = table.events[line[3]!]!.find(event => event.kind === 'notarised')
     expect(notarised).toMatchObject({ height: 1, hash: second, rank: 1 })
 
-    // Somebody opens the one that lost: its maker still has the rest.
+    // A user inspects the losing block, whose body only its proposer still has.
     const { tree } = table.cores[line[3]!]!
     expect(tree.get(third)!.transactions).toBeNull()
     const question = lostBlock(table.cores[line[3]!]!, third)!
@@ -312,7 +315,7 @@ describe('announce, ask, send, count', () => {
     expect(lostBlock(table.cores[line[3]!]!, 'ab'.repeat(32))).toBeNull()
   })
 
-  it('M019: a first in line that dates its block an hour ahead keeps nobody from asking for the next one', () => {
+  it('still fetches the rank 1 body when rank 0 announces a block dated an hour ahead', () => {
     const table = tableOf(4)
     const { network } = table
     const { ranking } = midnight.create(network.genesis.config, network.genesis)
@@ -327,7 +330,7 @@ describe('announce, ask, send, count', () => {
     expect(heard).toMatchObject({ height: 1, rank: 1 })
   })
 
-  it('P089, P090, P092: votes that come before the block they name are kept, one of each validator, and count when it is there; the last one that is needed changes its status at once', () => {
+  it('stores one vote per validator before the block arrives, and notarises the block as soon as the quorum is complete', () => {
     const network = createNetwork(4, PARAMETERS)
     const block = makeBlock(network, network.tree.final)
     const core = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: PARAMETERS }).cores[3]!
@@ -342,13 +345,13 @@ describe('announce, ask, send, count', () => {
   })
 })
 
-describe('what a vote says', () => {
+describe('votes', () => {
   const network = createNetwork(4, PARAMETERS)
   const [alice] = network.signers
   const context = { networkId: network.networkId, finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true }
   const hash = new Uint8Array(32).fill(7)
 
-  it('M040: a vote can only approve; to think badly of a block there is the opinion, which has a verdict of two values', () => {
+  it('accepts only notarise and finalise votes, since disapproval is expressed by an opinion', () => {
     const open = (kind: number) => {
       const bytes = encodeMessage('vote', signVote(network.networkId, { kind, height: 1, hash }, alice!))
       return new Ingress(context).openGossip('x', 'vote', bytes, messageId(bytes), 0)
@@ -358,7 +361,7 @@ describe('what a vote says', () => {
     expect(new Set([VERDICT_APPROVE, VERDICT_REJECT]).size).toBe(2)
   })
 
-  it('M041: when it came in is told, by the clock of who heard it, and decides nothing: with nonsense for times the same blocks become final', () => {
+  it('records the local arrival time of a vote, which has no effect on which blocks become final', () => {
     const finalsOf = (spoil: boolean) => {
       const table = tableOf(4)
       if (spoil) {

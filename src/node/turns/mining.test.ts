@@ -13,7 +13,9 @@ import { miningLine } from '../views/narrator'
 import { miningView } from '../views/miningView'
 import { NodeCore } from '../nodeCore'
 
-/** One node of a room of its own: a clock that is turned by hand and a disk that says what it is told to say. */
+/**
+ * A single node without a network, driven by a manual clock and a store that can be made to fail.
+ */
 class Alone {
   now = TEST_TIME
   readonly core: NodeCore
@@ -59,19 +61,19 @@ class Alone {
   }
 }
 
-describe('a node whose family asks for proof of sync', () => {
-  it('V001, V038, V098, V105, V108: becomes eligible by itself, waits for it, then makes a block every two seconds', () => {
+describe('a node in a family that requires proof of sync', () => {
+  it('becomes eligible after its sync streak, then produces a block every two seconds', () => {
     const alone = new Alone()
     alone.run(1500)
     expect(miningView(alone.core, alone.now)).toMatchObject({ eligible: false, eligible_streak: 2, failing_checks: ['streak'] })
     alone.run(18_500)
     expect(miningView(alone.core, alone.now)).toMatchObject({ eligible: true, failing_checks: [] })
-    // Nine heights in twenty seconds, less the jitter of the last.
+    // Twenty seconds allow nine heights, but jitter may delay the last one.
     expect(alone.core.tree.final.height).toBeGreaterThanOrEqual(8)
     expect(new Set(alone.events('final').map(({ rank }) => rank))).toEqual(new Set([0]))
   })
 
-  it('V097, F-60: with others in the room and nobody to be heard it makes none, and says why', () => {
+  it('produces no block and reports the failing checks when the other validators are unreachable', () => {
     const alone = new Alone(4)
     alone.run(10_000)
     expect(alone.events('claim').filter(({ receipt }) => receipt.height === 1)).toEqual([])
@@ -84,13 +86,13 @@ describe('a node whose family asks for proof of sync', () => {
     })
   })
 
-  it('V023, F-53: a room may ask for no peers', () => {
+  it('produces blocks without peers if the room sets minReadyPeers to 0', () => {
     const alone = new Alone(4, { minReadyPeers: 0 })
     alone.run(20_000)
     expect(alone.events('claim').some(({ receipt }) => receipt.height === 1 && receipt.status === 'produced')).toBe(true)
   })
 
-  it('F-52, F-53: newcomers who were behind when they said hello do not silence it: they tell nothing more until a block lets them in', () => {
+  it('keeps producing when unregistered peers, who send no height updates, were behind at the handshake', () => {
     const alone = new Alone()
     alone.run(20_000)
     const before = alone.core.tree.final.height
@@ -107,7 +109,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(miningView(alone.core, alone.now)).toMatchObject({ sync_state: 'AtTip', ready_peers: 4, eligible: true })
   })
 
-  it('V044: speaks in its slot, within the jitter, and never before', () => {
+  it('proposes in its slot, within the jitter range and never early', () => {
     const alone = new Alone()
     alone.run(30_000)
     const claims = alone.events('claim').filter(({ receipt }) => receipt.status === 'claimed')
@@ -120,7 +122,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(claims.length).toBeGreaterThan(8)
   })
 
-  it('V047, V059: the claim is recorded before the block is stored, and that before it is published', () => {
+  it('records the claim, then stores the signing record, then publishes the block', () => {
     const alone = new Alone()
     alone.run(6000)
     const steps = alone.effects.flatMap(effect => {
@@ -131,14 +133,14 @@ describe('a node whose family asks for proof of sync', () => {
     expect(steps.slice(0, 5)).toEqual(['claimed', 'stored', 'published', 'produced', 'accepted'])
   })
 
-  it('V040: tries each height on each tip once', () => {
+  it('claims each height at most once per parent', () => {
     const alone = new Alone()
     alone.run(40_000)
     const places = alone.events('claim').flatMap(({ receipt }) => (receipt.status === 'claimed' ? [`${receipt.height}/${receipt.tipHash}`] : []))
     expect(new Set(places).size).toBe(places.length)
   })
 
-  it('V056: when the disk refuses, the claim closes as failed with its reason', () => {
+  it('closes the claim as failed, with the reason, when the store rejects the signing record', () => {
     const alone = new Alone()
     alone.diskFails = true
     alone.run(6000)
@@ -146,7 +148,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(alone.core.claims.totals).toEqual({ claimed: 1, produced: 0 })
   })
 
-  it('V045, V120, V122–V125, V128: the log tells the story of a turn in order', () => {
+  it('logs the steps of a turn in order', () => {
     const alone = new Alone()
     alone.run(6000)
     const hash = alone.core.tree.at(1)[0]!.hash
@@ -162,7 +164,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(alone.log().indexOf('proposing block 1')).toBeLessThan(alone.log().indexOf('produced block 1'))
   })
 
-  it('V121, V126, V127: and that of a backup, of a lost turn, of a changed tip', () => {
+  it('logs a backup turn, a lost turn and a changed tip', () => {
     const receipt = { winnerId: 'me', height: 9, tipHash: 'a', claimedAt: 0, slotIndex: 2, hash: null, reason: null }
     expect(miningLine({ kind: 'turn', height: 9, rank: 2, waitMs: 2523 })).toBe('backup 2 for height 9, waiting 2523 ms')
     expect(miningLine({ kind: 'claim', transactions: null, receipt: { ...receipt, status: 'lost' } })).toBe('height 9 was produced by another')
@@ -171,19 +173,19 @@ describe('a node whose family asks for proof of sync', () => {
     )
   })
 
-  it('slots count from the parent, yet who slept for an hour without a quorum does not make up for it block by block', () => {
+  it('does not produce a burst of catch-up blocks after an hour\'s suspension without a quorum', () => {
     const alone = new Alone(4, { minReadyPeers: 0 })
     alone.run(30_000)
     const before = alone.core.head().height
     expect(before, 'a tentative chain').toBeGreaterThan(2)
     alone.now += 3_600_000
     alone.run(10_000)
-    // One block at once, then one per interval.
+    // One block is produced immediately, and then one per interval.
     expect(alone.core.head().height - before).toBeLessThanOrEqual(6)
     expect(alone.now - alone.core.head().header.timestamp).toBeLessThan(20_000)
   })
 
-  it('V048: whatever becomes of a proposal is logged: produced, or failed and why', () => {
+  it('logs the outcome of a proposal, including the reason for a failure', () => {
     const [fine, broken] = [new Alone(), new Alone()]
     broken.diskFails = true
     for (const alone of [fine, broken]) alone.run(6000)
@@ -192,7 +194,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(broken.log()).not.toContain('produced block 1')
   })
 
-  it('V037, V058: while its turn is there and it may not use it, a node looks again every 250 ms, and on the tip as it is then', () => {
+  it('rechecks its eligibility every 250 ms while it has a turn that it may not use', () => {
     const alone = new Alone(4, { minReadyPeers: 2 })
     alone.run(2000)
     const turn = alone.core.rounds.turnOn(alone.core.tree.final)!
@@ -209,7 +211,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(alone.core.head().height).toBe(0)
   })
 
-  it('V114, V115: a day of turns leaves a hundred receipts and some kilobytes, and a node that only waits is woken some times a second', () => {
+  it('retains at most 100 receipts after a day of turns, and wakes fewer than 12 times a second while waiting', () => {
     const ledger = new ClaimLedger()
     for (let height = 1; height <= 43_200; height++) {
       ledger.recordClaim({ height, tipHash: 'ab'.repeat(32), winnerId: 'cd'.repeat(32), claimedAt: height, slotIndex: height % 7 })
@@ -226,7 +228,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(ticks / 60).toBeLessThan(12)
   })
 
-  it('V041: the draw is made from the tip: another block below it, another line; the same tip, the same line', () => {
+  it('derives the proposer ranking deterministically from the branch of the tip', () => {
     const network = createNetwork(6, { heartbeatTtl: 100_000, config: vision.defaultConfig(0) })
     const family = network.rules.familyOf(network.tree.final.state!)
     const lineOn = (rank: number): string => {
@@ -241,7 +243,7 @@ describe('a node whose family asks for proof of sync', () => {
     expect(new Set([0, 1, 2, 3].map(lineOn)).size).toBeGreaterThan(1)
   })
 
-  it('V139, F-06: whoever makes a block cannot predict its way to the next one: no content of a block moves the draws that follow', () => {
+  it('does not let a proposer influence later rankings through the contents of its block', () => {
     const network = createNetwork(6, { heartbeatTtl: 100_000, config: vision.defaultConfig(0) })
     const family = network.rules.familyOf(network.tree.final.state!)
     const lines = (amount: bigint): string[] => {
@@ -258,7 +260,7 @@ describe('a node whose family asks for proof of sync', () => {
     for (let amount = 1n; amount <= 8n; amount++) expect(lines(amount)).toEqual(plain)
   })
 
-  it('V116: a node that waits publishes its presence and nothing else', () => {
+  it('publishes only its presence while it waits', () => {
     const alone = new Alone(4)
     alone.run(7000)
     const topics = new Set(alone.effects.flatMap(effect => (effect.type === 'publish' ? [effect.topic] : [])))
@@ -266,8 +268,8 @@ describe('a node whose family asks for proof of sync', () => {
   })
 })
 
-describe('the mining status (V073–V087)', () => {
-  it('names winner, backups, own slot and pool as the chain has them', () => {
+describe('the mining status', () => {
+  it('reports the winner, the backups, the node\'s own slot and the pool from the chain state', () => {
     const alone = new Alone(9, { minReadyPeers: 0 })
     alone.run(500)
     const { core } = alone
@@ -293,7 +295,7 @@ describe('the mining status (V073–V087)', () => {
     })
   })
 
-  it('V087, V131–V133: own claims and winning slots', () => {
+  it('reports the node\'s own claims and the winning slots', () => {
     const alone = new Alone()
     alone.run(40_000)
     const view = miningView(alone.core, alone.now)
@@ -305,7 +307,7 @@ describe('the mining status (V073–V087)', () => {
     expect(view.winning_slots).toEqual([alone.core.tree.final.height, 0, 0, 0, 0, 0, 0, 0])
   })
 
-  it('survives being sent to a page or written as JSON', () => {
+  it('survives structured cloning and JSON serialisation', () => {
     const alone = new Alone()
     alone.run(10_000)
     const view = miningView(alone.core, alone.now)
@@ -313,7 +315,7 @@ describe('the mining status (V073–V087)', () => {
     expect(JSON.parse(JSON.stringify(view))).toEqual(view)
   })
 
-  it('a family without a gate: the same questions, no conditions, no snapshots, no lines', () => {
+  it('has the same fields, but no checks, snapshots or log lines, in a family without proof of sync', () => {
     const alone = new Alone(1, {}, 'midnight')
     alone.run(10_000)
     const view = miningView(alone.core, alone.now)

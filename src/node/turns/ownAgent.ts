@@ -1,4 +1,4 @@
-/** The agent of a live node, as its page sees it. */
+/** The interface through which the page runs and inspects the agent of a live node. */
 import type { AgentProgram } from '../../agent/config/config'
 import type { Failure, Result } from '../../bridge/api'
 import type { AgentRunView, DryRunRow } from '../../bridge/views'
@@ -8,13 +8,13 @@ import type { AgentHost } from './agentRunner'
 const STOPPED: Failure = { ok: false, code: 'unavailable', message: 'The node has stopped. Start it again to run an agent.' }
 
 export class OwnAgent {
-  /** Null until somebody runs an agent of their own. */
+  /** Created when the user first runs a program or a dry run. */
   #runner: AgentRunner | null = null
   #stopped = false
 
   constructor(readonly host: AgentHost) {}
 
-  /** Hot: from the next block on, without a restart. */
+  /** Applies a program from the next block, without restarting the node. */
   async run(program: AgentProgram): Promise<Result<{ fromHeight: number }>> {
     return this.#started()?.run(program) ?? STOPPED
   }
@@ -27,7 +27,7 @@ export class OwnAgent {
     return this.#stopped ? null : (this.#runner ??= new AgentRunner(this.host))
   }
 
-  /** Call after each input: a new round is a new question to the script. */
+  /** Call this after each input, so that the script runs once in every new round. */
   follow(): void {
     this.#runner?.follow()
   }

@@ -1,4 +1,4 @@
-/** What a status says of the next block's pay is what the chain then pays. */
+/** Tests that the block reward shown in the status matches what the chain pays. */
 import { describe, expect, it } from 'vitest'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createSyncVerifier } from '../../core/crypto/verifier'
@@ -11,13 +11,13 @@ import { statusView } from '../views/views'
 import { transferOf } from '../wishes/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-/** Long enough for some blocks of every family, ms. */
+/** Long enough for several blocks in every family. */
 const RUN_MS = 30_000
 const FEE = 1_000n
 const around = { peerId: '', name: '', role: 'full' as const, peers: [], storeSound: true, version: '' }
 
-describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(defaultConfig(0))] as const))('%s', (_name, config) => {
-  it('P007: the next block pays out of the treasury what the room’s numbers say, and its maker gets that part of the fees', () => {
+describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(defaultConfig(0))] as const))('block rewards in %s', (_name, config) => {
+  it('pays the advertised reward from the treasury, and the advertised share of fees to the proposer', () => {
     const table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000, config } })
     const [core] = table.cores
     table.run(RUN_MS)
@@ -30,7 +30,8 @@ describe.each(FAMILIES.map(({ name, defaultConfig }) => [name, playgroundConfig(
       const fees = block.transactions!.reduce((sum, { fee }) => sum + fee, 0n)
       return { fees, out: before - block.state!.treasury }
     })
-    // Registrations take their grant out of the treasury, too: founders need none.
+    // Registration grants also come from the treasury, but this room has only founders, who need
+    // none.
     const plain = paid.filter(({ fees }) => fees === 0n)
     expect(plain.length).toBeGreaterThan(2)
     expect(new Set(plain.map(({ out }) => out))).toEqual(new Set([BigInt(payout!.amount)]))

@@ -10,7 +10,7 @@ import { PAGE_FUNCTION } from '../../core/space'
 
 const founder = signerAt(0)
 
-/** A network of one whose disk keeps every promise, driven until so many heights are final. */
+/** Runs a one-node network, whose store accepts every write, until `heights` blocks are final. */
 function liveAlone(config: ChainConfig | undefined, heights: number): NodeCore {
   const genesis = createGenesis({
     name: 'Alone',
@@ -36,8 +36,8 @@ function liveAlone(config: ChainConfig | undefined, heights: number): NodeCore {
   return core
 }
 
-describe('S001: where space decides a node gets its plot by itself', () => {
-  it('registers one small plot once, and proves with it when it is 32 blocks old', () => {
+describe('automatic plot registration', () => {
+  it('registers one small plot in a spacetime room, and proves with it once it is 32 blocks old', () => {
     const core = liveAlone(spacetime.defaultConfig(0), 50)
     const { final } = core.tree
     expect(final.height).toBe(50)
@@ -45,12 +45,12 @@ describe('S001: where space decides a node gets its plot by itself', () => {
     expect(plots).toHaveLength(1)
     expect(plots[0]).toMatchObject({ owner: core.publicKey, leaves: 256, leafFunction: PAGE_FUNCTION, registeredAt: 1 })
     expect(plots[0]!.root).toEqual(plotRoot(core.publicKey, plots[0]!.seed, 256, PAGE_FUNCTION))
-    // Height 33 is the first that it may answer for.
+    // Height 33 is the first for which the plot may provide a proof.
     const claims = [30, 32, 33, 34, 50].map(height => core.tree.at(height).map(({ header }) => header.claim.length > 0))
     expect(claims).toEqual([[false], [false], [true], [true], [true]])
   })
 
-  it('registers none where something else decides', () => {
+  it('registers no plot in a room that does not use proof of space', () => {
     expect(liveAlone(undefined, 5).tree.final.state!.plots()).toHaveLength(0)
   })
 })

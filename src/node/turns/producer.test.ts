@@ -1,4 +1,7 @@
-/** A producer's day on a live node (seed 000): how it begins, what a turn is made of, what it does besides, and how it ends. Real runtimes on a network in memory. */
+/**
+ * Tests the lifecycle of a producer: start-up, turns, social activity, failure and shutdown. It
+ * uses real runtimes on an in-memory network.
+ */
 import { describe, expect, it, vi } from 'vitest'
 import { encode } from '../../core/codec'
 import { createSigner } from '../../core/crypto/ed25519'
@@ -23,7 +26,7 @@ const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { v
 const secretOf = (index: number): Uint8Array => new Uint8Array(32).fill(index + 1)
 const publicKeyOf = (index: number): Uint8Array => createSigner(secretOf(index), nodeFastSign).publicKey
 const FOUNDERS = 4
-/** What the founders' blocks are apart. */
+/** The block interval of the test room. */
 const INTERVAL_MS = 2000
 
 interface Seen {
@@ -78,8 +81,8 @@ const eventsOf = ({ seen }: Live): { event: CoreEvent; now: number }[] =>
   seen.flatMap(({ effects, now }) => effects.flatMap(effect => (effect.type === 'event' ? [{ event: effect.event, now }] : [])))
 const finalHeight = ({ runtime }: Live): number => runtime.slices().chain.finalHeight
 
-describe('P105, P106: how it begins', () => {
-  it('it connects, catches up, asks to be a member, and makes its first block only when the chain has let it in', { tags: 'slow' }, async () => {
+describe('producer start-up', () => {
+  it('connects, syncs and registers before it proposes its first block', { tags: 'slow' }, async () => {
     const room = new LiveRoom()
     const lives = await room.founders()
     await room.clock.runFor(12_000)
@@ -93,7 +96,8 @@ describe('P105, P106: how it begins', () => {
     expect(asked).toBeGreaterThanOrEqual(0)
     const letIn = tells('registered')
     const made = tells('proposed')
-    // It may ask before anybody hears it, and asks again; what counts is when the chain has taken it in.
+    // The node may send its registration before it has peers, and resends it later. Only the time
+    // of inclusion is ordered.
     for (const [earlier, later] of [
       [connected, synced],
       [asked, letIn],
@@ -107,8 +111,8 @@ describe('P105, P106: how it begins', () => {
   })
 })
 
-describe('P108, P110: what a turn is made of', () => {
-  it('produce, propagate, handle the result, then wait for the next interval', async () => {
+describe('a producer\'s turn', () => {
+  it('builds and announces a block, records the result, then waits for the next interval', async () => {
     const room = new LiveRoom()
     const lives = await room.founders()
     await room.clock.runFor(20_000)
@@ -123,7 +127,7 @@ describe('P108, P110: what a turn is made of', () => {
       .attempts.map(({ startedAt }) => startedAt)
       .sort((a, b) => a - b)
     for (const [i, start] of starts.entries()) if (i > 0) expect(start - starts[i - 1]!).toBeGreaterThanOrEqual(INTERVAL_MS)
-    // P029: what it builds on is the head that it shows, and everybody else's.
+    // All nodes report the same head, and that head is in the chain view.
     const heads = lives.map(({ runtime }) => runtime.status())
     for (const { height, headHash } of heads) {
       expect(lives[0]!.runtime.slices().chain.blocks.find(({ hash }) => hash === headHash)?.height).toBe(height)
@@ -133,7 +137,7 @@ describe('P108, P110: what a turn is made of', () => {
   })
 })
 
-describe('P109, F-34: what it does besides', () => {
+describe('social activity', () => {
   const SOCIAL = {
     toml: '[meme_config]\nenabled = true\nquality_threshold = 0\n[social_config]\nalliance_formation = true\ninfluence_threshold = 0\n',
     script: null
@@ -151,7 +155,7 @@ describe('P109, F-34: what it does besides', () => {
     return { heights, told, made }
   }
 
-  it('memes, alliances and words cost not one height', { tags: 'slow' }, async () => {
+  it('does not slow the chain when agents make memes, alliances and interactions', { tags: 'slow' }, async () => {
     const [plain, social] = [await day(false), await day(true)]
     expect(plain.told).toEqual([])
     expect(social.told.join('\n')).toMatch(/Proposed an alliance/)
@@ -161,15 +165,15 @@ describe('P109, F-34: what it does besides', () => {
   })
 })
 
-describe('P114: one that fails', () => {
-  it('says so under its own name and leaves the others alone', async () => {
+describe('a producer whose store fails', () => {
+  it('logs the error and publishes no blocks, while the other nodes continue', async () => {
     const room = new LiveRoom()
     const lives = [await room.open(0), await room.open(1), await room.open(2)]
     const store = new MemoryStore(new MemoryMedium())
     const broken = await room.open(3, store)
     await room.clock.runFor(6000)
     const before = finalHeight(lives[0]!)
-    // Its disk is gone from under it: no promise can be kept any more.
+    // The store becomes unavailable, so the node can no longer persist signing records.
     store.castVote = () => Promise.reject(new Error('the disk is gone'))
     await room.clock.runFor(20_000)
     expect(finalHeight(lives[0]!)).toBeGreaterThan(before + 5)
@@ -177,7 +181,7 @@ describe('P114: one that fails', () => {
       runtime.log.lines().flatMap(({ level, scope, text }) => (level !== 'info' && scope === 'store' ? [text] : []))
     expect(troubled(broken).join()).toContain('the disk is gone')
     expect(lives.flatMap(troubled)).toEqual([])
-    // It makes nothing that it could not stand by, and knows that others were faster.
+    // The node announces no block without a signing record, so none of its attempts is accepted.
     const late = broken.runtime.agent.view().attempts.filter(({ height }) => height > before + 1)
     expect(late.length).toBeGreaterThan(3)
     for (const { outcome, steps } of late) {
@@ -189,8 +193,8 @@ describe('P114: one that fails', () => {
   })
 })
 
-describe('P111, P115: how it ends', () => {
-  it('all of them stop, and leave no timer, no link and no open store behind', async () => {
+describe('producer shutdown', () => {
+  it('leaves no timers or connections behind, and handles no further input', async () => {
     const room = new LiveRoom()
     const stores = Array.from({ length: FOUNDERS }, () => new MemoryStore(new MemoryMedium()))
     const lives: Live[] = []
@@ -202,7 +206,7 @@ describe('P111, P115: how it ends', () => {
     const heights = lives.map(finalHeight)
     const counted = lives.map(({ seen }) => seen.length)
     expect(room.hub.members.size).toBe(0)
-    // What was on its way arrives nowhere; nobody has left an alarm for himself.
+    // Messages in flight are not delivered, and no node has left a timer running.
     await room.clock.runFor(60_000)
     expect(room.clock.waiting).toBe(0)
     expect(lives.map(({ seen }) => seen.length)).toEqual(counted)
@@ -211,8 +215,8 @@ describe('P111, P115: how it ends', () => {
   })
 })
 
-describe('a disk that has lost a record', () => {
-  it('R6, T085: its chain is fetched again; the key lies as it lay, and what it promised stays promised', async () => {
+describe('a store that has lost a record', () => {
+  it('R6: fetches the chain again and keeps the sealed key and the signing records', async () => {
     const room = new LiveRoom()
     const lives = await room.founders()
     const medium = new MemoryMedium()
@@ -227,7 +231,7 @@ describe('a disk that has lost a record', () => {
     const before = (await new MemoryStore(medium).promised()).promises
     expect(before).toBeGreaterThan(0)
     await guest.runtime.stop()
-    // The first reading fails, and whatever lets go of the chain mends it.
+    // Loading fails until the node discards the stored chain.
     const again = new MemoryStore(medium)
     again.unlock(sealed, { secretKey: secretOf(FOUNDERS), name: 'Guest' })
     let damaged = true
@@ -247,7 +251,7 @@ describe('a disk that has lost a record', () => {
     for (const { runtime } of [...lives, back]) await runtime.stop()
   })
 
-  it('no chain is let go for promises that cannot be read: that would help nobody', async () => {
+  it('does not discard the chain if the signing records are unreadable too', async () => {
     const store = new MemoryStore()
     const forgetChain = vi.spyOn(store, 'forgetChain')
     const damaged = async (): Promise<never> => Promise.reject(new StoreError('damaged', 'A promise is not what was written.'))
@@ -257,7 +261,7 @@ describe('a disk that has lost a record', () => {
     expect(forgetChain).not.toHaveBeenCalled()
   })
 
-  it('whoever hands something to a node that has ended is told so', async () => {
+  it('rejects a submission after the node has stopped', async () => {
     const room = new LiveRoom()
     const { runtime } = await room.open(0)
     const under = runtime.submit({ kind: 'heartbeat' })

@@ -1,4 +1,7 @@
-/** A producer at work in a real node: configuration, script decisions, and the trace of each attempt. */
+/**
+ * Tests block production in a real node: configuration, script decisions and the trace of each
+ * attempt.
+ */
 import { describe, expect, it, vi } from 'vitest'
 import type { ProducerConfig } from '../../agent/config/config'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
@@ -18,7 +21,7 @@ import { transferOf } from '../wishes/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
 const DECISION: Decision = { produce: true, maxTransactions: null, ordering: null, weights: null, transfers: [], social: null, memory: null, note: '' }
-/** Of the table's network, ms. */
+/** The block interval of the test cluster. */
 const INTERVAL_MS = 2000
 
 class Table extends NodeTable {
@@ -28,7 +31,7 @@ class Table extends NodeTable {
   configure(change: Partial<ProducerConfig>, node = 0): void {
     this.give(node, { type: 'configure', config: { ...DEFAULT_CONFIG, ...change } })
   }
-  /** Bodies of the final blocks still in memory, by height. */
+  /** Returns the bodies of the final blocks that are still in memory, in order of height. */
   bodies() {
     const { tree } = this.cores[0]!
     return Array.from({ length: tree.final.height }, (_, i) => tree.at(i + 1)[0]!.transactions!)
@@ -36,7 +39,7 @@ class Table extends NodeTable {
   transfers(count: number, node = 0): void {
     for (let i = 0; i < count; i++) this.submit(node, transferOf(signerAt(1).publicKey, 1n, BigInt(i % 3)))
   }
-  /** Starts of the blocks that this node made. */
+  /** Returns the times at which node 0 started its blocks. */
   starts(): number[] {
     return this.cores[0]!.production.attempts()
       .flatMap(({ steps }) => steps.filter(({ name }) => name === 'select').map(({ at }) => at))
@@ -44,8 +47,8 @@ class Table extends NodeTable {
   }
 }
 
-describe('P014, F-34: own interval', () => {
-  it('blocks begin no closer than the interval, measured from start to start', () => {
+describe('a producer\'s own block interval', () => {
+  it('starts blocks at least one interval apart, measured from start to start', () => {
     const table = new Table()
     table.configure({ blockIntervalMs: 5 * INTERVAL_MS + 300 })
     table.run(60_000)
@@ -53,12 +56,12 @@ describe('P014, F-34: own interval', () => {
     expect(starts.length).toBeGreaterThan(3)
     for (let i = 1; i < starts.length; i++) {
       expect(starts[i]! - starts[i - 1]!).toBeGreaterThanOrEqual(5 * INTERVAL_MS + 300)
-      // A turn that comes too soon is used late, not lost.
+      // A turn that arrives too early is delayed rather than skipped.
       expect(starts[i]! - starts[i - 1]!).toBeLessThan(5 * INTERVAL_MS + 600)
     }
   })
 
-  it('a turn that another used meanwhile is passed, with the reason', () => {
+  it('marks a delayed turn as passed, with the reason, when another node\'s block becomes final', () => {
     const table = new Table(4)
     table.configure({ blockIntervalMs: 3_600_000 })
     table.run(40_000)
@@ -70,8 +73,8 @@ describe('P014, F-34: own interval', () => {
   })
 })
 
-describe('P015, P016, P034: limits that change while the node runs', () => {
-  it('hold from the next own block on, without a restart', () => {
+describe('block limits changed at run time', () => {
+  it('applies new limits from the node\'s next block without a restart', () => {
     const table = new Table(2)
     table.run(4500)
     table.configure({ maxTransactions: 2 })
@@ -89,7 +92,7 @@ describe('P015, P016, P034: limits that change while the node runs', () => {
     expect(Math.max(...table.bodies().map(body => body.length))).toBeGreaterThan(10)
   })
 
-  it('P015: no own body exceeds its bytes, and the trace says what was left out', () => {
+  it('keeps bodies within the byte limit and records skipped transactions in the trace', () => {
     const table = new Table(2)
     for (const node of [0, 1]) table.configure({ maxBlockSize: 1024 }, node)
     table.transfers(30)
@@ -100,15 +103,15 @@ describe('P015, P016, P034: limits that change while the node runs', () => {
     for (const { bytes, maxBytes } of full) expect(bytes).toBeGreaterThan(maxBytes / 2)
   })
 
-  it('P028: the pool is as large as ten full blocks', () => {
+  it('sizes the mempool at ten full blocks', () => {
     const table = new Table()
     table.configure({ maxTransactions: 8 })
     expect(table.cores[0]!.mempool.capacity).toBe(80)
   })
 })
 
-describe('P035–P044, P095: the trace of an attempt', () => {
-  it('takes its steps in order, and ends accepted', () => {
+describe('the trace of an attempt', () => {
+  it('records the steps in order and ends as accepted', () => {
     const table = new Table()
     table.run(5000)
     const attempt = table.cores[0]!.production.attempts().at(-1)!
@@ -117,7 +120,7 @@ describe('P035–P044, P095: the trace of an attempt', () => {
     expect(attempt.steps.map(({ at }) => at)).toEqual(attempt.steps.map(({ at }) => at).sort((a, b) => a - b))
   })
 
-  it('P039, P040: height and parent are those of the block', () => {
+  it('records the height and parent of the block', () => {
     const table = new Table()
     table.run(9000)
     const { tree, production } = table.cores[0]!
@@ -130,9 +133,9 @@ describe('P035–P044, P095: the trace of an attempt', () => {
     }
   })
 
-  it('P044: a step that fails ends the attempt with its reason', () => {
+  it('ends the attempt with the reason when a step fails', () => {
     const table = new Table()
-    // The disk says no to the next promise.
+    // The store fails to persist the next signing record.
     const core = table.cores[0]!
     const store = table.wakes[0]!
     table.now = store
@@ -143,7 +146,7 @@ describe('P035–P044, P095: the trace of an attempt', () => {
     expect(core.production.metrics(0)).toMatchObject({ failed: 1, blocksMade: 0, acceptanceMilli: 0 })
   })
 
-  it('P033: counts, and keeps a bounded ring', () => {
+  it('counts all attempts but retains only the most recent', () => {
     const table = new Table()
     table.run((ATTEMPTS_KEPT + 10) * INTERVAL_MS)
     const { production } = table.cores[0]!
@@ -154,7 +157,7 @@ describe('P035–P044, P095: the trace of an attempt', () => {
     expect(acceptanceMilli).toBe(1000)
   })
 
-  it('P096: of four producers some lose, and who loses knows', () => {
+  it('reports consistent outcome counts when four producers compete', () => {
     const table = new Table(4)
     table.run(40_000)
     const all = table.cores.map(core => core.production.metrics(0))
@@ -164,8 +167,8 @@ describe('P035–P044, P095: the trace of an attempt', () => {
   })
 })
 
-describe('what a script decides', () => {
-  it('letting a turn pass holds for its height only', () => {
+describe('script decisions', () => {
+  it('skips a turn until the decision for that height is withdrawn', () => {
     const table = new Table()
     table.run(4500)
     const core = table.cores[0]!
@@ -179,7 +182,7 @@ describe('what a script decides', () => {
     expect(core.tree.final.height).toBeGreaterThan(height)
   })
 
-  it('fewer transactions than the person allows; order as it asks', () => {
+  it('applies a lower transaction limit to the decided height only', () => {
     const table = new Table(2)
     table.run(4500)
     table.transfers(5)
@@ -192,7 +195,7 @@ describe('what a script decides', () => {
     expect(bodies[height]!.length).toBeGreaterThan(1)
   })
 
-  it('a decision about another height is none', () => {
+  it('ignores a decision for a different height', () => {
     const table = new Table()
     table.give(0, { type: 'decide', height: 99, decision: { ...DECISION, produce: false } })
     table.run(9000)
@@ -201,8 +204,8 @@ describe('what a script decides', () => {
   })
 })
 
-describe('P107, D-10: whose turn it is', () => {
-  it.each(FAMILIES.map(family => [family.name, family] as const))('%s: its own rule is asked at every height, and decides', (_, family) => {
+describe('proposer selection', () => {
+  it.each(FAMILIES.map(family => [family.name, family] as const))('%s: the family\'s turnOf is called at every height and determines whether the node proposes', (_, family) => {
     const table = new NodeTable({
       verify: check => verifier.verify(check),
       founders: 4,
@@ -220,7 +223,7 @@ describe('P107, D-10: whose turn it is', () => {
     table.run(30_000)
     expect(core!.tree.final.height).toBeGreaterThan(from + 3)
     for (let height = from + 3; height <= core!.tree.final.height; height++) expect(asked).toContain(height)
-    // Told that it never has a turn, it makes nothing more, and the others go on.
+    // When the family gives the node no turns, it stops proposing and the other nodes continue.
     rules.mockImplementation(() => null)
     table.run(4000)
     const made = core!.production.metrics(0).blocksMade

@@ -1,6 +1,7 @@
 /**
- * The producer of a node: which configuration and which decision of the script are in force, when the next block may begin, and what became of each
- * attempt. The trace is a ring; a step that fails ends its attempt with the reason.
+ * The block production state of a node: the active configuration and script decision, the earliest
+ * start of the next block, and a bounded trace of recent attempts. A step that fails ends its
+ * attempt and records the reason.
  */
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import type { ProducerConfig } from '../../agent/config/config'
@@ -15,17 +16,17 @@ import { Transaction } from '../../core/schema'
 import type { Personality } from '../../core/taste/personalities'
 import type { ClaimReceipt } from './claimLedger'
 
-/** Attempts that are remembered: as many as claims. */
+/** The number of attempts retained, which matches the number of claim receipts. */
 export const ATTEMPTS_KEPT = 100
-/** Full blocks of the producer's own size that may wait. */
+/** The mempool's capacity, measured in full blocks of the producer's configured size. */
 const MEMPOOL_BLOCKS = 10
 
 type Attempt = { -readonly [K in keyof AttemptView]: AttemptView[K] }
 
-/** Where an attempt is made. */
+/** The position in the chain at which the node attempts a block. */
 interface Place {
   readonly height: number
-  /** Hash of the parent, hex. */
+  /** The hash of the parent, in hex. */
   readonly tip: string
   readonly rank: number
 }
@@ -37,25 +38,31 @@ export class Production {
   readonly #attempts = new Map<string, Attempt>()
   readonly #totals = { made: 0, accepted: 0, lost: 0, failed: 0, passed: 0, fillTransactions: 0, fillBytes: 0 }
 
-  /** @param own personality of somebody who configures none; null: no opinions */
+  /**
+   * @param defaultPersonality used if the configuration names no personality. Null means that the
+   *   node has no opinions by default.
+   */
   constructor(readonly own: Personality | null) {}
 
   get config(): ProducerConfig {
     return this.#config
   }
 
-  /** From the next block on. */
+  /** Applies a configuration from the next block, and discards the script's last decision. */
   configure(config: ProducerConfig): void {
     this.#config = config
     this.#decision = null
   }
 
-  /** What the script says about one height; null: it has no say in it. */
+  /** Sets the script's decision for one height. Null means that only the configuration applies. */
   decide(height: number, decision: Decision | null): void {
     this.#decision = decision === null ? null : { height, decision }
   }
 
-  /** Weights hold until the script says otherwise; what to do with a turn holds for its height. */
+  /**
+   * The script's weights apply until its next decision, whereas the rest of a decision applies only
+   * to its own height.
+   */
   get personality(): Personality | null {
     return tasteFor(this.#config, this.own, this.#decision?.decision ?? null)
   }
@@ -68,7 +75,10 @@ export class Production {
     return this.#decision?.height === height ? this.#decision.decision : null
   }
 
-  /** The earliest start of a block here, ms; a turn that is not used yet, or not at all, is noted. */
+  /**
+   * Returns the earliest time, in ms, at which a block may be started at this position. If that is
+   * in the future, the attempt is recorded as waiting.
+   */
   from(place: Place, now: number): number {
     const decision = this.#decisionAt(place.height)
     const from = produceFrom(this.#config, { lastStart: this.#lastStart, decision })
@@ -82,7 +92,7 @@ export class Production {
     return from
   }
 
-  /** A block begins; what is tried for it, and under which limits. */
+  /** Starts an attempt, and returns the candidate transactions and the limits for the block. */
   select(place: Place, mempool: Mempool, self: Uint8Array, now: number): { candidates: readonly Transaction[]; limits: Selection } {
     this.#lastStart = now
     const decision = this.#decisionAt(place.height)
@@ -120,7 +130,7 @@ export class Production {
     const key = keyOf({ height, tip })
     this.#attempts.delete(key)
     this.#attempts.set(key, attempt)
-    // Insertion order is age: the oldest go first.
+    // A Map iterates in insertion order, so the oldest attempts are evicted first.
     for (const oldest of this.#attempts.keys()) if (this.#attempts.size > ATTEMPTS_KEPT) this.#attempts.delete(oldest)
     return attempt
   }
@@ -129,7 +139,7 @@ export class Production {
     if (!attempt.steps.some(step => step.name === name)) attempt.steps = [...attempt.steps, { name, at }]
   }
 
-  /** Transitions, root and signature are there. */
+  /** Records that the block has been executed and signed. */
   built(
     place: Pick<Place, 'height' | 'tip'>,
     hash: string,
@@ -146,7 +156,7 @@ export class Production {
     this.#step(attempt, 'build', now)
   }
 
-  /** R6: the promise is on the disk, and the block went out. */
+  /** Records that the signing record was persisted (R6) and the block was published. */
   announced(place: Pick<Place, 'height' | 'tip'>, now: number): void {
     const attempt = this.#attempts.get(keyOf(place))
     if (attempt === undefined) return
@@ -157,12 +167,12 @@ export class Production {
     this.#totals.fillBytes += shareOf(attempt.bytes, attempt.maxBytes)
   }
 
-  /** A quorum stands behind an own block. */
+  /** Records that one of this node's blocks was notarised. */
   notarised(height: number, hash: string, now: number): void {
     for (const attempt of this.#attempts.values()) if (attempt.height === height && attempt.hash === hash) this.#step(attempt, 'notarised', now)
   }
 
-  /** The claims that have just been closed. */
+  /** Closes the attempts that correspond to these newly closed claims. */
   close(receipts: readonly ClaimReceipt[], now: number): void {
     for (const { height, tipHash, status, reason } of receipts) {
       const attempt = this.#attempts.get(keyOf({ height, tip: tipHash }))
@@ -170,7 +180,7 @@ export class Production {
     }
   }
 
-  /** A turn at or below this height that was not used is over. */
+  /** Marks unused turns at or below this height as passed. */
   settle(finalHeight: number, now: number): void {
     for (const attempt of this.#attempts.values())
       if (attempt.outcome === 'waiting' && attempt.height <= finalHeight) this.#close(attempt, 'passed', attempt.reason, now)
@@ -183,12 +193,12 @@ export class Production {
     this.#totals[outcome]++
   }
 
-  /** Newest first. */
+  /** Returns the retained attempts, newest first. */
   attempts(): AttemptView[] {
     return [...this.#attempts.values()].reverse()
   }
 
-  /** @param missed what the chain counts */
+  /** @param missed the number of missed turns recorded on the chain */
   metrics(missed: number): ProducerMetrics {
     const { made, accepted, lost, failed, passed, fillTransactions, fillBytes } = this.#totals
     const decided = accepted + lost + failed
@@ -214,7 +224,7 @@ function shareOf(used: number, limit: number): number {
   return limit === 0 ? 0 : Math.floor((1000 * used) / limit)
 }
 
-/** Only an order that the person or the script asks for costs a walk over the pool. */
+/** The mempool is already ordered by fee, so only other orderings require a pass over it. */
 function inOrder({ ordering }: Selection, mempool: Mempool, self: Uint8Array): readonly Transaction[] {
   if (ordering === 'fee') return mempool.ordered()
   const facts = (transactions: readonly Transaction[]) =>

@@ -7,15 +7,15 @@ import type { NetworkSnapshot, SyncFacts } from './proofOfSync'
 const RULES: GateRules = { minReadyPeers: 1, maxDesyncBlocks: 2, eligibleStreak: 3, snapshotMs: 1000 }
 const facts = (leads: readonly number[], solo = false): SyncFacts => ({ localHeight: 100, tipHash: 'aa', leads, solo })
 
-/** One snapshot a second, each with these leads. */
+/** Takes one snapshot per second, using the peer leads given for that second. */
 function series(seconds: readonly (readonly number[])[], rules = RULES, solo = false): NetworkSnapshot[] {
   const taken: NetworkSnapshot[] = []
   seconds.forEach((leads, second) => taken.push(takeSnapshot(taken.at(-1) ?? null, facts(leads, solo), rules, 1000 * second)))
   return taken
 }
 
-describe("the network's height (V030, D-40)", () => {
-  it('V030: of three or more peers one liar moves the median no further than an honest peer stands', () => {
+describe('the network height', () => {
+  it('stays within the range of the honest peers when one of three or more peers is Byzantine', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -3, max: 3 }), { minLength: 2, maxLength: 9 }), fc.integer({ min: -1_000_000, max: 1_000_000 }), (honest, lie) => {
         const lead = medianLead([...honest, lie])!
@@ -25,20 +25,20 @@ describe("the network's height (V030, D-40)", () => {
     )
   })
 
-  it('of two middle values the one nearer to this node counts, so that one of two peers cannot bar it', () => {
+  it('uses the middle value closer to this node, so that one of two peers cannot make it ineligible', () => {
     expect(medianLead([0, 1_000_000])).toBe(0)
     expect(medianLead([-500, 1])).toBe(1)
     expect(medianLead([4, 6, 5, 90])).toBe(5)
   })
 
-  it('with no peer it is unknown', () => {
+  it('is unknown when there are no peers', () => {
     expect(medianLead([])).toBeNull()
     expect(takeSnapshot(null, facts([]), RULES, 0)).toMatchObject({ networkHeight: null, lag: 0, state: 'Isolated', readyPeers: 0 })
   })
 })
 
-describe('a snapshot (V009, V028, V029, V031–V036)', () => {
-  it('V028, V029, V031: holds head, ready peers and a signed lag (F-52)', () => {
+describe('a sync snapshot', () => {
+  it('contains the head, the number of ready peers and a signed lag', () => {
     expect(takeSnapshot(null, facts([1, 1, 1]), RULES, 7)).toMatchObject({ at: 7, localHeight: 100, tipHash: 'aa', readyPeers: 3, networkHeight: 101, lag: 1 })
     expect(takeSnapshot(null, facts([-4]), RULES, 7)).toMatchObject({ networkHeight: 96, lag: -4 })
   })
@@ -52,20 +52,20 @@ describe('a snapshot (V009, V028, V029, V031–V036)', () => {
     [1, -1, 'AtTip'],
     [1, -2, 'AtTip'],
     [1, -3, 'TooFarAhead']
-  ])('V032–V035, V080, F-52, F-60: %i peers and a lag of %i mean %s', (peers, lag, state) => {
+  ])('classifies %i peers and a lag of %i as %s', (peers, lag, state) => {
     expect(syncStateOf(peers, lag, 2)).toBe(state)
   })
 
-  it('V036: nobody can change it after it was made', () => {
+  it('is immutable', () => {
     const snapshot = takeSnapshot(null, facts([0]), RULES, 0)
     expect(Object.isFrozen(snapshot) && Object.isFrozen(snapshot.failing)).toBe(true)
   })
 
-  it('V032, V033, V100: within the tolerance the streak grows, outside it starts anew', () => {
+  it('extends the streak within the tolerance and resets it outside', () => {
     expect(series([[0], [0], [1], [0], [3], [0], [-3], [2]]).map(({ eligibleStreak }) => eligibleStreak)).toEqual([1, 2, 3, 4, 0, 1, 0, 1])
   })
 
-  it('a gap longer than three snapshots, and a clock set back, break the streak: a tab that slept knows nothing of now', () => {
+  it('resets the streak after a gap of more than three intervals or when the clock moves backwards', () => {
     const level = takeSnapshot(series([[0], [0], [0]]).at(-1)!, facts([0]), RULES, 5000)
     expect(level.eligibleStreak).toBe(4)
     expect(takeSnapshot(level, facts([0]), RULES, 8001).eligibleStreak).toBe(1)
@@ -73,14 +73,17 @@ describe('a snapshot (V009, V028, V029, V031–V036)', () => {
   })
 })
 
-describe('eligible (V003, V010, V095–V101)', () => {
-  /** Level for `streak` snapshots with this many peers, then one with this lag. */
+describe('eligibility to propose', () => {
+  /**
+   * Returns a snapshot with the given lag and peer count that follows `streak - 1` snapshots in
+   * sync.
+   */
   const afterStreak = (streak: number, lag: number, peers: number): NetworkSnapshot => {
     const before = streak <= 1 ? null : { ...takeSnapshot(null, facts([0]), RULES, 0), eligibleStreak: streak - 1 }
     return takeSnapshot(before, facts(Array.from({ length: peers }, () => lag)), RULES, 1000)
   }
 
-  it('V095–V099: the whole truth table of peers, lag and streak', () => {
+  it('matches the truth table of peers, lag and streak', () => {
     for (const peers of [0, 1, 2])
       for (const lag of [-3, -2, 0, 2, 3])
         for (const streak of [1, 2, 3, 4]) {
@@ -92,18 +95,18 @@ describe('eligible (V003, V010, V095–V101)', () => {
         }
   })
 
-  it('V098: the third snapshot in a row opens the gate', () => {
+  it('begins with the third consecutive snapshot in sync', () => {
     expect(series([[0], [0], [0], [0]]).map(({ eligible }) => eligible)).toEqual([false, false, true, true])
   })
 
-  it('V097: more peers may be asked for, and the streak goes on while they are few', () => {
+  it('waits for minReadyPeers, while the streak grows with fewer peers', () => {
     const rules = { ...RULES, minReadyPeers: 2 }
     const taken = series([[0], [0], [0], [0, 0]], rules)
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, false, true])
     expect(taken[2]!.failing).toEqual(['peers'])
   })
 
-  it('V101, F-59: heights that jump by up to two never close the gate once it is open', () => {
+  it('is never lost through height fluctuations of up to two blocks', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 3, maxLength: 60 }), lags => {
         expect(
@@ -115,7 +118,7 @@ describe('eligible (V003, V010, V095–V101)', () => {
     )
   })
 
-  it('F-59: by the rule of the seed, streaks of lag 0 only, a peer that is a block ahead in one of three looks bars a node for most of the time', () => {
+  it('tolerates a peer that is one block ahead in every third snapshot, unlike the original zero-lag rule', () => {
     const jumpy = Array.from({ length: 300 }, (_, second) => (second % 3 === 0 ? 1 : 0))
     let streak = 0
     const asWritten = jumpy.filter(lag => (streak = lag === 0 ? streak + 1 : 0) >= 3).length
@@ -123,24 +126,24 @@ describe('eligible (V003, V010, V095–V101)', () => {
     expect([asWritten, ours]).toEqual([0, 298])
   })
 
-  it('V111, F-60: who is cut off stops, and is back three snapshots after its peers', () => {
+  it('ends when the node is disconnected, and returns three snapshots after it catches up', () => {
     const taken = series([[0], [0], [0], [], [], [5], [1], [0], [0]])
     expect(taken.map(({ eligible }) => eligible)).toEqual([false, false, true, false, false, false, false, false, true])
     expect(taken.map(({ state }) => state)).toEqual(['AtTip', 'AtTip', 'AtTip', 'Isolated', 'Isolated', 'Behind', 'CatchingUp', 'AtTip', 'AtTip'])
   })
 
-  it('V023, F-53: where no peer is asked for, or this node is the whole validator set, it needs none', () => {
+  it('needs no peers if none are required or the node is the only validator', () => {
     expect(series([[], [], []], { ...RULES, minReadyPeers: 0 }).map(({ eligible }) => eligible)).toEqual([false, false, true])
     expect(series([[], [], []], RULES, true).map(({ eligible }) => eligible)).toEqual([false, false, true])
     expect(series([[], [], []]).map(({ eligible }) => eligible)).toEqual([false, false, false])
   })
 
-  it('V142: naps do not pay: whoever is away in every third snapshot never gets a turn', () => {
+  it('is never reached by a node that falls behind in every third snapshot', () => {
     expect(series(Array.from({ length: 30 }, (_, second) => (second % 3 === 2 ? [9] : [0]))).some(({ eligible }) => eligible)).toBe(false)
   })
 })
 
-describe('when snapshots are taken (V025, V027, V153)', () => {
+describe('the snapshot schedule', () => {
   const observeAt = (sync: ProofOfSync, times: readonly number[], rules: GateRules | undefined = RULES): number[] =>
     times.filter(now => {
       if (!sync.isDue(now)) return false
@@ -148,23 +151,23 @@ describe('when snapshots are taken (V025, V027, V153)', () => {
       return true
     })
 
-  it('V025, V027: one a second, however often anybody looks', () => {
+  it('takes one snapshot per second however often it is polled', () => {
     const looks = Array.from({ length: 41 }, (_, i) => i * 250)
     expect(observeAt(new ProofOfSync(), looks)).toEqual([0, 1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000, 9000, 10_000])
   })
 
-  it('V153: the interval is a parameter', () => {
+  it('uses the configured interval', () => {
     expect(observeAt(new ProofOfSync(), [0, 200, 500, 700, 1000], { ...RULES, snapshotMs: 500 })).toEqual([0, 500, 1000])
   })
 
-  it('a clock that is set back does not stop them', () => {
+  it('continues after the clock moves backwards', () => {
     const sync = new ProofOfSync()
     observeAt(sync, [10_000])
     expect(sync.isDue(10_500)).toBe(false)
     expect(observeAt(sync, [4000, 4500, 5000])).toEqual([4000, 5000])
   })
 
-  it('without a family that asks there are none, and no wake for them; they begin when it comes', () => {
+  it('takes snapshots and schedules wake-ups only while the family requires proof of sync', () => {
     const sync = new ProofOfSync()
     sync.observe(undefined, () => facts([0]), 0)
     expect([sync.latest, sync.wakeAt]).toEqual([null, Infinity])
@@ -174,7 +177,7 @@ describe('when snapshots are taken (V025, V027, V153)', () => {
     expect(sync.latest).toBeNull()
   })
 
-  it('V128: a snapshot is worth a line when state or eligibility change', () => {
+  it('returns a snapshot only when the state or eligibility changes', () => {
     const sync = new ProofOfSync()
     const told = [[0], [0], [0], [0], [1], [1], []].map((leads, second) => sync.observe(RULES, () => facts(leads), 1000 * second)?.state ?? null)
     expect(told).toEqual(['AtTip', null, 'AtTip', null, 'CatchingUp', null, 'Isolated'])

@@ -1,55 +1,73 @@
 /**
- * The local half of proof of sync: once a second a node compares itself with its peers, and uses its turns only while it has been level
- * with them for a while. It is an opinion about oneself: no other node can check it, no vote depends on it, and a node that it bars goes on voting.
+ * The local half of proof of sync. About once a second a node compares its height with its peers',
+ * and it uses its turns only after it has been in sync for several snapshots. Other nodes cannot
+ * verify this check and no vote depends on it, so a node that fails it still votes.
  *
- * Repairs of the seed: the network's height is a median of what ready peers said, so no single liar moves it; lag is signed, so being ahead shows; "within two
- * blocks" is what the streak counts, so a peer that is one block ahead at the wrong moment bars nobody; who hears nobody is isolated and not "at the tip".
+ * It differs from the original design in four ways:
+ * - The network height is the median of the ready peers' heights, so one Byzantine peer cannot move
+ *   it.
+ * - The lag is signed, so being ahead is detected too.
+ * - The streak counts snapshots within the tolerance, so a peer that is briefly one block ahead
+ *   does not reset it.
+ * - A node without peers is `Isolated` rather than `AtTip`.
  */
 import type { GateRules } from '../../core/families/family'
 
-/** `Isolated`: no ready peer, so there is nothing to compare with. */
+/** `Isolated` means that there is no ready peer to compare with. */
 export type SyncState = 'AtTip' | 'CatchingUp' | 'Behind' | 'TooFarAhead' | 'Isolated'
 
-/** What keeps a node from its turn. */
+/** A check that can prevent a node from using its turn. */
 export type SyncCheck = 'lag' | 'peers' | 'streak'
 
-/** One look at the network. Never changed after it was made, so nobody reads half of it. */
+/** One observation of the network. It is immutable, so readers never see a partial update. */
 export interface NetworkSnapshot {
-  /** This node's clock, ms. */
+  /** The time of the snapshot in ms, by this node's clock. */
   readonly at: number
-  /** The head. */
+  /** The height of the head. */
   readonly localHeight: number
-  /** Hash of the head, hex. */
+  /** The hash of the head, in hex. */
   readonly tipHash: string
   readonly readyPeers: number
-  /** `localHeight + lag`; null without a ready peer. */
+  /** `localHeight + lag`, or null if there is no ready peer. */
   readonly networkHeight: number | null
-  /** Blocks behind the network; negative when ahead. Measured at the final blocks, which no fork takes back. 0 without a ready peer. */
+  /**
+   * The number of blocks by which this node is behind the network: negative if it is ahead, and 0
+   * if there is no ready peer. It compares final heights, which a fork cannot revert.
+   */
   readonly lag: number
   readonly state: SyncState
-  /** Snapshots in a row in which the node was within the tolerance. */
+  /** The number of consecutive snapshots in which the lag was within the tolerance. */
   readonly eligibleStreak: number
-  /** In the order in which to look at them. */
+  /** The failing checks, in the order in which a user should investigate them. */
   readonly failing: readonly SyncCheck[]
   readonly eligible: boolean
 }
 
-/** What a snapshot is made of. */
+/** The inputs to a snapshot. */
 export interface SyncFacts {
   readonly localHeight: number
   readonly tipHash: string
-  /** Of each ready peer: blocks that it is ahead of this node, negative when behind (`PeerBook.leads`). */
+  /**
+   * The number of final blocks by which each ready peer is ahead of this node, negative for a peer
+   * that is behind.
+   */
   readonly leads: readonly number[]
-  /** This node alone is the validator set, so it needs nobody. */
+  /** Whether this node is the only validator, in which case it needs no peers. */
   readonly solo: boolean
 }
 
-/** A longer silence than so many snapshots breaks the streak: what was seen before a tab slept says nothing about now. */
+/**
+ * A gap longer than this many snapshot intervals resets the streak, because observations from
+ * before a tab was suspended are stale.
+ */
 const MAX_GAP_SNAPSHOTS = 3
-/** How often a node whose family asks for no proof of sync looks whether that has changed, ms. */
+/** How often a node whose family does not require proof of sync checks whether that has changed. */
 const IDLE_LOOK_MS = 1000
 
-/** Of two middle values the one nearer to this node. @returns null without a peer */
+/**
+ * Returns the median lead, or null if there are no peers. Of two middle values, it picks the one
+ * closer to zero.
+ */
 export function medianLead(leads: readonly number[]): number | null {
   const sorted = [...leads].sort((a, b) => a - b)
   const low = sorted[(sorted.length - 1) >> 1]
@@ -58,7 +76,7 @@ export function medianLead(leads: readonly number[]): number | null {
   return Math.abs(low) <= Math.abs(high) ? low : high
 }
 
-/** @param lag signed */
+/** @param lag positive if the node is behind, and negative if it is ahead */
 export function syncStateOf(readyPeers: number, lag: number, maxDesyncBlocks: number): SyncState {
   if (readyPeers === 0) return 'Isolated'
   if (lag > maxDesyncBlocks) return 'Behind'
@@ -66,13 +84,13 @@ export function syncStateOf(readyPeers: number, lag: number, maxDesyncBlocks: nu
   return lag > 0 ? 'CatchingUp' : 'AtTip'
 }
 
-/** @param previous the snapshot before this one, or null for the first */
+/** @param previous the preceding snapshot, or null for the first one */
 export function takeSnapshot(previous: NetworkSnapshot | null, facts: SyncFacts, rules: GateRules, now: number): NetworkSnapshot {
   const { localHeight, tipHash, leads, solo } = facts
   const lead = medianLead(leads)
   const lag = lead ?? 0
   const minReadyPeers = solo ? 0 : rules.minReadyPeers
-  // Without a peer there is nothing to be level with, unless nobody is needed.
+  // A node without peers counts as in sync only if no peers are required.
   const within = lead === null ? minReadyPeers === 0 : Math.abs(lag) <= rules.maxDesyncBlocks
   const unbroken = previous !== null && now >= previous.at && now - previous.at <= MAX_GAP_SNAPSHOTS * rules.snapshotMs
   const eligibleStreak = within ? (unbroken ? previous.eligibleStreak : 0) + 1 : 0
@@ -94,30 +112,33 @@ export function takeSnapshot(previous: NetworkSnapshot | null, facts: SyncFacts,
   })
 }
 
-/** Takes the snapshots when their time has come, and keeps the newest. */
+/** Takes snapshots on schedule and retains the latest one. */
 export class ProofOfSync {
   #latest: NetworkSnapshot | null = null
   #dueAt = -Infinity
   #lookedAt = -Infinity
 
-  /** Null while the family in force asks for none. */
+  /** Null while the current family does not require proof of sync. */
   get latest(): NetworkSnapshot | null {
     return this.#latest
   }
 
-  /** When the next snapshot is due, this node's clock; Infinity while none is asked for. */
+  /** The local time at which the next snapshot is due, or Infinity if none is required. */
   get wakeAt(): number {
     return this.#latest === null ? Infinity : this.#dueAt
   }
 
-  /** A clock that was set back must not stop the snapshots. */
+  /**
+   * Also returns true if the clock has moved backwards, which would otherwise stop the snapshots.
+   */
   isDue(now: number): boolean {
     return now >= this.#dueAt || now < this.#lookedAt
   }
 
   /**
-   * @param rules of the family in force; undefined when it has none
-   * @returns the new snapshot when state or eligibility are not what they were, else null
+   * Takes a snapshot and schedules the next one.
+   * @param rules the current family's rules, or undefined if it does not require proof of sync
+   * @returns the new snapshot if the state or eligibility changed, otherwise null
    */
   observe(rules: GateRules | undefined, facts: () => SyncFacts, now: number): NetworkSnapshot | null {
     const before = this.#latest

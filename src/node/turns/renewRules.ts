@@ -1,4 +1,4 @@
-/** A network of an earlier release takes the newest rules. */
+/** Upgrades a network created by an earlier release to the latest rules. */
 import { toHex } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import { UpgradePayload } from '../../core/schema'
@@ -9,8 +9,9 @@ import type { Desk } from '../desk'
 import type { OwnTransactions } from '../wishes/ownTransactions'
 
 /**
- * The authority asks for them while it decides alone: validators whose page does not know the new rules
- * could not follow.
+ * Submits an upgrade to the next rules version if this node is the authority and the only
+ * validator. With other validators present, those running an older release could not follow the new
+ * rules.
  */
 export function renewRules({ genesis, head, mempool, publicKey, rounds }: Desk, own: OwnTransactions, now: number): void {
   const version = head.state?.rulesVersion ?? RULES_VERSION

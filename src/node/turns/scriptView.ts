@@ -1,4 +1,7 @@
-/** What a script sees of a node, now or at a past height. Plain data, made anew each time. */
+/**
+ * Builds the view of a node that a script receives, for the current or a past height. The view is
+ * plain data and is rebuilt for every call.
+ */
 import { VIEW_AGENTS, VIEW_MEMES, VIEW_OPINIONS, VIEW_PEOPLE, VIEW_TRANSACTIONS } from '../../agent/script/view'
 import type { ScriptAgent, ScriptOpinion, ScriptSocial, ScriptTransaction, ScriptView } from '../../agent/script/view'
 import { equalBytes, toHex } from '../../core/bytes'
@@ -13,14 +16,14 @@ import type { NodeCore } from '../nodeCore'
 import { momentOf } from '../social/agentLife'
 import { modeName } from '../views/views'
 
-/** A moment of a node. */
+/** The state of a node at one point in time, from which a view is built. */
 export interface ScriptMoment {
-  /** The block to build on; its state must be here. */
+  /** The block to build on. Its state must be in memory. */
   readonly parent: BlockEntry
   readonly state: WorldState
-  /** Place in line; null: no turn. */
+  /** The node's position in the proposer ranking, or null if it has no turn. */
   readonly rank: number | null
-  /** Best fee first. */
+  /** The pending transactions, highest fee first. */
   readonly waiting: readonly Transaction[]
   readonly now: number
   readonly finalHeight: number
@@ -29,7 +32,7 @@ export interface ScriptMoment {
   readonly memory: unknown
 }
 
-/** A script counts in numbers; sums beyond what they hold exactly are shown as the largest that is. */
+/** Scripts use numbers rather than bigints, so an amount is clamped to the largest safe integer. */
 function numberOf(amount: bigint): number {
   return amount > BigInt(Number.MAX_SAFE_INTEGER) ? Number.MAX_SAFE_INTEGER : Number(amount)
 }
@@ -107,7 +110,7 @@ function stranger(core: NodeCore): ScriptAgent {
   return { key: toHex(core.publicKey), name: '', balance: 0, active: false, blocksMade: 0, missed: 0 }
 }
 
-/** What was said about the blocks on this branch, newest height first. */
+/** Returns the opinions about the blocks on this branch, highest block first. */
 function opinionsBelow(core: NodeCore, parent: BlockEntry): ScriptOpinion[] {
   const found: ScriptOpinion[] = []
   for (let entry: BlockEntry | undefined = parent; entry !== undefined && found.length < VIEW_OPINIONS; entry = core.tree.get(entry.parent)) {

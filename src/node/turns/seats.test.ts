@@ -1,4 +1,4 @@
-/** R9: who keeps a seat must not hang on who pays. */
+/** Tests R9: staying in the validator set must not depend on outbidding other senders. */
 import { describe, expect, it } from 'vitest'
 import { DEFAULT_CONFIG } from '../../agent/config/config'
 import { CHAIN_LIMITS } from '../../core/chain/execute'
@@ -18,14 +18,14 @@ import type { GossipName, Verified } from '../messages'
 import { NodeTable } from '../testing/table'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
-/** Of a block, so that a test can fill one. */
+/** Transactions per block, few enough for a test to fill a block. */
 const ROOM = 4
 
-describe('one member pays for all the room that blocks have', () => {
-  it('R9: the others keep their seats', () => {
+describe('a member who pays to fill every block', () => {
+  it('R9: cannot push the other members out of the validator set', () => {
     const table = new NodeTable({ founders: 4, parameters: { heartbeatTtl: 8, epochLength: 4 }, verify: check => verifier.verify(check) })
     for (const node of [0, 1, 2]) {
-      // With a name it looks after its seat.
+      // A node that has a name sends heartbeats automatically.
       table.open(node, null, `Member ${node}`)
       table.give(node, { type: 'links', peers: table.others(node).map(String) })
       table.give(node, { type: 'configure', config: { ...DEFAULT_CONFIG, maxTransactions: ROOM } })
@@ -35,7 +35,7 @@ describe('one member pays for all the room that blocks have', () => {
     const liar = signerAt(3)
     table.cut(3)
     let nonce = 0
-    // It pays less for each than for the one before, so that all of a block's fit in the order of their nonces.
+    // Fees decrease with each transaction, so that fee order matches nonce order.
     let fee = 900n
     for (let turn = 0; tree.final.height < 32; turn++) {
       expect(turn, 'blocks go on').toBeLessThan(200)
@@ -55,8 +55,8 @@ describe('one member pays for all the room that blocks have', () => {
   })
 })
 
-describe('who has a seat', () => {
-  it('R9: whoever was away until no set has it any more comes back whatever others pay', () => {
+describe('a member who has dropped out of every validator set', () => {
+  it('R9: still gets priority for its heartbeat, whatever other senders pay', () => {
     const network = createNetwork(4, { heartbeatTtl: 4, epochLength: 4, minCommittee: 1 })
     const { genesis, networkId, signers, tree } = network
     let head = tree.final
@@ -68,7 +68,8 @@ describe('who has a seat', () => {
     const away = signers[3]!
     expect(head.state!.sets.some(({ weights }) => weights.has(toHex(away.publicKey)))).toBe(false)
     expect(seatHolders(head.state!, genesis).has(toHex(away.publicKey))).toBe(true)
-    // The heartbeats that stand in blocks wait on while those are not final, and take no part of what there is for the next one.
+    // Heartbeats in tentative blocks stay in the mempool, but must not use up the sender's share of
+    // the next block.
     const payer = signers[0]!
     const used = Array.from({ length: 24 }, (_, nonce) => compose.heartbeat(networkId, signers[1]!, nonce, 0, networkId))
     const next = compose.heartbeat(networkId, signers[1]!, 24, head.height, head.hashBytes)
@@ -79,7 +80,7 @@ describe('who has a seat', () => {
   })
 })
 
-describe('what comes first', () => {
+describe('heartbeat priority', () => {
   const network = createNetwork(4)
   const { state } = network.tree.final
   const of = (node: number, nonce: number, kind?: number): Transaction => {
@@ -91,23 +92,23 @@ describe('what comes first', () => {
     transactions.map(({ sender, nonce }) => `${network.signers.findIndex(signer => toHex(signer.publicKey) === toHex(sender))}/${nonce}`)
   const many = (node: number, from: number, count: number) => Array.from({ length: count }, (_, i) => of(node, from + i))
 
-  it('is in the given order where everything fits', () => {
+  it('keeps the given order when all transactions fit', () => {
     const all = [of(1, 0), of(2, 0), of(0, 0, TX_HEARTBEAT)]
     expect(seatsFirst(all, state!, network.genesis, limits)).toBe(all)
   })
 
-  it('is a heartbeat with all that has to come before it, and nothing behind it', () => {
+  it('prioritises a heartbeat and its sender\'s earlier nonces, but not later ones', () => {
     const all = [...many(1, 0, 9), of(2, 1), of(2, 2, TX_HEARTBEAT), of(2, 3), of(2, 0), of(0, 0, TX_HEARTBEAT)]
     expect(names(seatsFirst(all, state!, network.genesis, limits)).slice(0, 5)).toEqual(['2/0', '2/1', '2/2', '0/0', '1/0'])
   })
 
-  it('is no more than an equal share for each member, in bytes and in number: nobody hides a full block before a heartbeat', () => {
+  it('limits each member to an equal share of bytes and count, so a heartbeat cannot prioritise a full block', () => {
     const all = [...many(1, 0, 20), of(1, 20, TX_HEARTBEAT), of(0, 0, TX_HEARTBEAT)]
     expect(names(seatsFirst(all, state!, network.genesis, { maxBytes: 3000, maxTransactions: 512 }))[0]).toBe('0/0')
     expect(names(seatsFirst(all, state!, network.genesis, limits))[0]).toBe('0/0')
   })
 
-  it('counts by what a block really holds, whatever the producer has set', () => {
+  it('uses the chain\'s byte limit when the producer has configured a higher one', () => {
     const large = many(1, 0, 17).map(transaction => ({ ...transaction, payload: new Uint8Array(15_100) }))
     const bytes = TransactionList.value_serializedSize(large)
     expect([bytes > CHAIN_LIMITS.maxBytes, bytes < MAX_BLOCK_BYTES]).toEqual([true, true])

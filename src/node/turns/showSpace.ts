@@ -1,4 +1,7 @@
-/** Shows the room what space this agent has, where that counts: for each height the leaves of its plots that answer best (core/state/provedSpace.ts). */
+/**
+ * Proves this agent's space in rooms that use proof of space. For each height it submits shares,
+ * which are the leaves of its plots that best answer the challenge.
+ */
 import { isRipe } from '../../core/consensus/validatorSet'
 import type { ProofBook } from '../../core/families/spacetime/proofBook'
 import { MAX_SHARES } from '../../core/limits'
@@ -9,13 +12,16 @@ import type { Desk } from '../desk'
 import { spaceCounts } from './keepMembership'
 import type { OwnTransactions } from '../wishes/ownTransactions'
 
-/** Of a question's seed in a transaction: enough to tell branches apart. */
+/** The number of beacon bytes in a shares transaction, enough to distinguish branches. */
 const SEED_BYTES = 8
 
 export class SpaceShow {
-  /** The head whose question is answered. */
+  /** The hash of the head whose challenge has been answered. */
   #done = ''
-  /** The newest question, and whether the disk had nothing to say to the one before: another device may have those plots, or nobody. */
+  /**
+   * The latest challenge, and whether the plots on disk failed to answer the previous one. If they
+   * did not answer, they may be on another device or lost, so the node does not wait for them.
+   */
   #asked: { head: string; challenge: Uint8Array } | null = null
   #isSilent = false
 
@@ -25,7 +31,7 @@ export class SpaceShow {
     readonly proofs: ProofBook
   ) {}
 
-  /** Call at every upkeep: nearly always there is nothing to do. */
+  /** Call this on every upkeep. It usually has nothing to do. */
   follow(now: number): void {
     const { desk } = this
     const { hash, state } = desk.head

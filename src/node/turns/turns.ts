@@ -1,4 +1,7 @@
-/** This node's turns: may it use them (proof of sync), when the next one comes, and what became of each claim. */
+/**
+ * Tracks this node's turns: whether it may use them (proof of sync), when the next one is due, and
+ * the outcome of each claim.
+ */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import type { VoteRow } from '../../core/consensus/voteGuard'
@@ -13,7 +16,7 @@ import type { SyncFacts } from './proofOfSync'
 export class Turns {
   readonly sync = new ProofOfSync()
   readonly claims = new ClaimLedger()
-  /** The round whose turn has been told. */
+  /** The last round that `emitNextTurn` has handled. */
   #told = 0
 
   constructor(
@@ -27,7 +30,7 @@ export class Turns {
     if (changed !== null) this.desk.event({ kind: 'sync-state', snapshot: changed })
   }
 
-  /** How this node stands to its peers now. */
+  /** Returns this node's current position relative to its peers. */
   syncFacts(): SyncFacts {
     const { head, peers, rounds, tree } = this.desk
     const voters = rounds.setAt(rounds.round)?.weights
@@ -37,13 +40,17 @@ export class Turns {
     return {
       localHeight: head.height,
       tipHash: head.hash,
-      // Nothing becomes final without a lone voter: whatever others say, it is where the network is.
+      // Nothing becomes final without the only validator, so it is in sync whatever its peers
+      // report.
       leads: solo ? leads.map(() => 0) : leads,
       solo
     }
   }
 
-  /** Turns are worth a line where they have to be earned, and where one rank waits for another; where all speak at once everybody has one at every height. */
+  /**
+   * Turns are logged only if the family requires proof of sync or makes later ranks wait. When all
+   * validators propose simultaneously, every node has a turn at every height.
+   */
   #inTurns(parent: BlockEntry): boolean {
     if (this.sync.latest !== null) return true
     const { rounds, rules, publicKey } = this.desk
@@ -54,7 +61,7 @@ export class Turns {
     return timeOf(1) > timeOf(0)
   }
 
-  /** Once a round. */
+  /** Emits this node's rank and waiting time, at most once per round. */
   tellNext(now: number): void {
     const { rounds, rules, publicKey } = this.desk
     const { round } = rounds
@@ -69,7 +76,7 @@ export class Turns {
     this.desk.event({ kind: 'turn', height: round, rank: turn.rank, waitMs })
   }
 
-  /** @returns false: this turn is claimed already */
+  /** @returns false if this turn has already been claimed */
   claim(parent: BlockEntry, turn: Turn, now: number): boolean {
     const place = { height: parent.height + 1, tipHash: parent.hash }
     if (!this.claims.recordClaim({ ...place, winnerId: toHex(this.desk.publicKey), claimedAt: now, slotIndex: turn.rank })) return false

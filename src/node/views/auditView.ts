@@ -1,4 +1,7 @@
-/** The audit trail of a block as people read it: who or what changed, from what to what. */
+/**
+ * Builds a human-readable audit trail of a block: which records changed, with their old and new
+ * values.
+ */
 import { toHex } from '../../core/bytes'
 import { auditBlock } from '../../core/chain/audit'
 import { nameFromBytes } from '../../core/names'
@@ -14,10 +17,10 @@ import { sentence } from './blockDetail'
 import { nameOf } from './views'
 import type { FoundBlock } from '../blocks/findBlock'
 
-/** Longest text of one value, characters: a line on a phone. */
+/** Longer values are truncated so that they fit on one line on a phone. */
 const MAX_VALUE_CHARS = 80
 
-/** @returns `state-gone` where the state before the block or after it is no longer in memory */
+/** @returns `state-gone` if the state before or after the block is no longer in memory */
 export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<BlockAudit> {
   const { header, transactions } = block
   const after = core.tree.states.get(header.stateRoot)
@@ -38,7 +41,10 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
   }
 }
 
-/** The state after a block knows the root of the one before it: its newest record holds it. */
+/**
+ * Finds the parent state through the latest block record in `after`, which holds the parent's state
+ * root.
+ */
 function parentState(core: NodeCore, after: WorldState, parentHash: Uint8Array): WorldState | null {
   const record = after.blockRecord(after.height - 1)
   return record === null || !equalBytes(record.hash, parentHash) ? null : core.tree.states.get(record.stateRoot)
@@ -49,7 +55,7 @@ function changeView(core: NodeCore, state: WorldState, { path, before, after }: 
   return { subject: subjectOf(core, state, path), path: path.join('.'), field, before: textOf(field, before), after: textOf(field, after) }
 }
 
-/** Whose record it is: an agent by name, everything else by what it is. */
+/** Identifies the record at a path: an agent by its name, and any other record by its kind. */
 function subjectOf(core: NodeCore, state: WorldState, path: Change['path']): AuditSubject {
   const [subtree, list, place] = path
   const agentAt = (at: number): AuditSubject => {

@@ -1,4 +1,7 @@
-/** A block with all that is in it, for its page and for the console: transactions as sentences, certificates, opinions. */
+/**
+ * Builds the detailed view of a block for the Block screen and the console, with its transactions
+ * described in sentences, its certificates and the validators' opinions.
+ */
 import { toHex } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { FAMILIES } from '../../core/families/registry'
@@ -83,7 +86,7 @@ const TX_NAMES: Record<number, TransactionView['kind']> = {
   [TX_ALLIANCE_BREAK]: 'break-alliance'
 }
 
-/** Milli-units as people read them. */
+/** Formats an amount in thousandths as a decimal number. */
 function amount(milli: bigint): string {
   const fraction = String(milli % 1000n)
     .padStart(3, '0')
@@ -237,7 +240,10 @@ export function blockDetail(core: NodeCore, { block, parent: found, notarisation
   }
 }
 
-/** Older than the tree remembers: the store keeps final blocks only. */
+/**
+ * Builds the view of a block that is no longer in the tree. The store holds only final blocks, so
+ * the block must be final.
+ */
 function storedView(core: NodeCore, header: Header, hash: string, transactions: number): BlockView {
   const total = core.rounds.setAt(header.height)?.total ?? 0
   return {

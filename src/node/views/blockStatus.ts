@@ -1,21 +1,27 @@
-/** What became of a proposal, read off the round: votes decide, the clock only says how long it has taken. */
+/**
+ * Derives the outcome of a proposal. Only votes decide it; the clock merely distinguishes `pending`
+ * from `timeout`.
+ */
 
 import type { Acceptance } from '../../bridge/views'
 
 export interface ProposalFacts {
-  /** Hash of the final block at the height of the proposal; null while none is final there. */
+  /** The hash of the final block at the proposal's height, or null if there is none yet. */
   finalHash: string | null
   hash: string
   notarised: boolean
   invalid: boolean
-  /** When this node first saw it, and now: its own clock, ms. */
+  /** When this node first saw the proposal. This and `now` are in ms by the node's own clock. */
   seenAt: number
   now: number
-  /** What the family allows for a decision, ms. */
+  /** The time that the family allows for a decision. */
   deadlineMs: number
 }
 
-/** Pure. A late decision replaces `timeout`, and finality is the last word: a notarised block whose sibling became final was rejected. */
+/**
+ * A late decision replaces `timeout`. Finality overrides notarisation, so a notarised block is
+ * rejected if its sibling became final.
+ */
 export function acceptanceOf({ finalHash, hash, notarised, invalid, seenAt, now, deadlineMs }: ProposalFacts): Acceptance {
   if (finalHash !== null) return finalHash === hash ? 'accepted' : 'rejected'
   if (invalid) return 'rejected'

@@ -1,4 +1,4 @@
-/** What came of running a block on its witness, as people read it. */
+/** Builds the view of a block check, which re-executes a block against its witness. */
 import { fromHex, toHex } from '../../core/bytes'
 import type { ChainRules } from '../../core/chain/execute'
 import { encode } from '../../core/codec'
@@ -13,7 +13,7 @@ import type { BlockCheck } from '../../bridge/audit'
 import type { CheckedBlock } from '../light/messages'
 import { blockNamed } from '../blocks/blockId'
 
-/** @returns null for what names no block */
+/** @returns null if the argument is neither a valid height nor a valid hash */
 export function witnessRequest(heightOrHash: number | string): WitnessRequest | null {
   const id = blockNamed(heightOrHash)
   if (id === null) return null
@@ -22,7 +22,8 @@ export function witnessRequest(heightOrHash: number | string): WitnessRequest | 
 
 export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockCheck {
   const { height, hash, oldRoot, newRoot, transactions, signatures, nodes, finding } = verdict
-  // By now the block has a child that keeps its hash, also where it was the newest one.
+  // Even if the block was the head when it was checked, it will have a child that records its hash
+  // by the time the proof is requested.
   const place = formatSubject(placedAt(height, false))
   const witnessBytes = encode(StateWitness, witness.witness).length
   return {
@@ -40,7 +41,10 @@ export function blockCheck({ verdict, witness, provedAt }: CheckedBlock): BlockC
   }
 }
 
-/** A full node's own: it makes the witness, and then believes in nothing but it. */
+/**
+ * Checks a block on a full node. The node builds the witness itself, but the check uses only the
+ * witness and not the node's state.
+ */
 export function checkOwn(rules: ChainRules, asked: WitnessRequest, witness: BlockWitness, verify: (check: SignatureCheck) => boolean): Result<CheckedBlock> {
   const opened = openBlockWitness(rules, asked, witness)
   if (!opened.ok) return opened

@@ -1,4 +1,4 @@
-/** What people did with themselves, each other and the room, in a sentence each. */
+/** Describes profile, trust, conflict and poll transactions in one sentence each. */
 import { fromUtf8 } from '../../core/bytes'
 import { decode } from '../../core/codec'
 import { AGENT_INACTIVE, AGENT_MAINTENANCE, ConflictOpinionPayload, CustomPayload, PollAction, ProfilePayload, SocialPayload } from '../../core/schema'
@@ -8,7 +8,10 @@ import { POLL_ASK } from '../../core/state/poll'
 import { SOCIAL_OFFER, SOCIAL_SUPPORT } from '../../core/state/rules/social'
 import { TX_CONFLICT, TX_CONFLICT_OPINION, TX_CUSTOM, TX_PROFILE, TX_SOCIAL } from '../../core/state/transactions'
 
-/** @param amount milli-units as people read them. @returns null for every other kind of transaction */
+/**
+ * @param formatAmount formats an amount given in thousandths
+ * @returns null for any other kind of transaction
+ */
 export function civicSentence(
   transaction: Transaction,
   sender: string,

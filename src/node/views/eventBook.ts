@@ -1,7 +1,7 @@
-/** What happened to a node, in sentences for people. Keeps the newest ones. */
+/** A bounded feed of a node's most recent events, each described in a sentence for the user. */
 import type { EventView } from '../../bridge/views'
 
-/** Events kept for a subscriber that comes late. */
+/** The number of events retained for subscribers that join later. */
 const EVENTS_KEPT = 200
 
 export type Told = Pick<EventView, 'kind' | 'text' | 'says' | 'aside'> & { height?: number; hash?: string; agents?: string[] }

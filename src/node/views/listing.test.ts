@@ -3,14 +3,14 @@ import { listing } from './listing'
 
 type Sources = Parameters<typeof listing>[2]
 
-/** A node that is linked to so many, in no order. */
+/** Returns the sources of a node that has `count` peers, in shuffled order. */
 const linkedTo = (count: number): Sources => {
   const peers = Array.from({ length: count }, (_, i) => ({ peerId: `peer${String((i * 37) % count).padStart(3, '0')}`, transport: 'webrtc' }))
   return { slices: () => ({ peers }) } as unknown as Sources
 }
 
-describe('lists for scripts', () => {
-  it('tell everything once, page by page', async () => {
+describe('listing', () => {
+  it('returns every item exactly once across pages', async () => {
     const seen: unknown[] = []
     let [after, pages] = [null as string | null, 0]
     do {
@@ -25,13 +25,13 @@ describe('lists for scripts', () => {
     expect(seen).toEqual(Array.from({ length: 250 }, (_, i) => `peer${String(i).padStart(3, '0')}`))
   })
 
-  it('go on behind an item that has gone meanwhile', async () => {
+  it('continues after a cursor whose item has been removed', async () => {
     const page = await listing('peers', 'peer001x', linkedTo(4))
     expect(page.ok && page.value.items.map(item => (item as { peerId: string }).peerId)).toEqual(['peer002', 'peer003'])
     expect(page.ok && page.value.next).toBeNull()
   })
 
-  it('of memes begin at a number', async () => {
+  it('rejects a meme cursor that is not a number', async () => {
     expect(await listing('memes', 'newest', linkedTo(0))).toMatchObject({ ok: false, code: 'bad-place' })
   })
 })

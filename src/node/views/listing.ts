@@ -1,4 +1,7 @@
-/** Lists for scripts: everything that this node knows of one kind, a page at a time. */
+/**
+ * Paginated lists of a node's peers, agents, alliances, pending transactions and memes, for
+ * scripts.
+ */
 import type { Result as ApiResult } from '../../bridge/api'
 import type { ListName, ListPage, NodeSlices } from '../../bridge/views'
 import { fromHex } from '../../core/bytes'
@@ -6,7 +9,7 @@ import type { NodeCore } from '../nodeCore'
 import type { SocialDesk } from '../social/socialDesk'
 import { transactionView } from './blockDetail'
 
-/** Items on a page: a few tens of kilobytes. */
+/** The number of items per page, which keeps a response to a few tens of kilobytes. */
 const LIST_PAGE = 100
 
 interface Sources {
@@ -20,7 +23,7 @@ export function listing(name: ListName, after: string | null, { core, social, sl
     case 'peers':
       return page(slices().peers, peer => `${peer.peerId}/${peer.transport}`, after)
     case 'agents': {
-      // Who signs elsewhere has to know the next number.
+      // A client that signs transactions elsewhere needs the agent's next nonce.
       const agents = slices().agents.map(agent => ({ ...agent, nonce: core.agent(fromHex(agent.publicKey)!)?.nonce ?? 0 }))
       return page(agents, agent => agent.publicKey, after)
     }

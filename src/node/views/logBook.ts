@@ -1,5 +1,8 @@
-/** The newest log lines of a node, for the Node screen. No keys, no payloads. */
-/** Lines kept: some ten minutes of a busy room. */
+/**
+ * Holds a node's most recent log lines for the Node screen. Lines must not contain keys or
+ * payloads.
+ */
+/** The number of lines retained, which covers about ten minutes in a busy room. */
 const LOG_LINES = 500
 
 export interface LogLine {

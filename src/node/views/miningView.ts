@@ -1,4 +1,7 @@
-/** What a person may see of turns, claims and proof of sync. Derived afresh from the core each time; works for every family as far as it applies. */
+/**
+ * Derives the view of turns, claims and proof of sync from the core on each call. It works for
+ * every family, although some fields apply only to certain families.
+ */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { eligibleAgents } from '../../core/families/common'
@@ -10,13 +13,16 @@ import type { NodeCore } from '../nodeCore'
 import { takeSnapshot } from '../turns/proofOfSync'
 import type { NetworkSnapshot } from '../turns/proofOfSync'
 
-/** Backups that are named, whatever the family. */
+/** The number of backup proposers listed, in every family. */
 const BACKUPS_SHOWN = 6
 
-/** A look without consequences, for families that ask for no proof of sync: these tolerances are vision's. */
+/**
+ * Thresholds used only to display the sync state in families that require no proof of sync. The
+ * tolerances are those of the vision family.
+ */
 const onlooker = { minReadyPeers: 0, maxDesyncBlocks: 2, eligibleStreak: 1, snapshotMs: 1000 }
 
-/** Hex keys of those who may get a turn on this state. */
+/** Returns the hex keys of the agents that can be given a turn in this state. */
 function poolOf(family: Family, state: WorldState): string[] {
   if (family.pool !== undefined) return family.pool(state).map(toHex)
   return eligibleAgents(state, family.heartbeatTtl)
@@ -24,7 +30,10 @@ function poolOf(family: Family, state: WorldState): string[] {
     .map(({ publicKey }) => toHex(publicKey))
 }
 
-/** Whether this agent is one of those who are drawn or take turns on this state. Everybody else has a turn as well, but only after all of them have let theirs pass. */
+/**
+ * Whether the agent is in the pool from which proposers are drawn or rotated in this state. Agents
+ * outside the pool also get a turn, but only after every pool member has missed its own.
+ */
 export function isInPool(family: Family, state: WorldState, publicKey: Uint8Array): boolean {
   return poolOf(family, state).includes(toHex(publicKey))
 }
@@ -34,13 +43,13 @@ function claimView(receipt: ClaimReceipt): ClaimView {
   return { winner_id: winnerId, tip_hash: tipHash, claimed_at: claimedAt, slot_idx: slotIndex, status, reason }
 }
 
-/** R2 for this node on this parent, its own clock. */
+/** Returns when this node may propose on the given parent (R2), or null if it has no turn. */
 function turnTime({ rounds, publicKey }: NodeCore, parent: BlockEntry, family: Family): number | null {
   const turn = rounds.turnOn(parent)
   return turn === null ? null : family.proposalTime(parent.state!, turn, publicKey, rounds.clockOn(parent))
 }
 
-/** @param now the room's time, ms */
+/** @param now the room's time in ms */
 export function miningView(core: NodeCore, now: number): MiningStatus {
   const { rounds } = core
   const parent = core.stalled ? core.head() : (rounds.notarisedAt(rounds.round - 1)[0] ?? core.tree.final)
@@ -84,7 +93,7 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
   }
 }
 
-/** Which condition is not met, and what helps. */
+/** Explains which proof-of-sync condition is not met and how it can be resolved. */
 export function gateReason({ failing, lag, readyPeers, eligibleStreak }: NetworkSnapshot): string {
   if (failing.includes('peers'))
     return `Only ${readyPeers} peers answer, so this node cannot tell whether it is up to date. Invite somebody, or check the connection.`

@@ -3,7 +3,10 @@ import { ROLE_LIGHT } from '../../core/schema'
 import { Narrator } from './narrator'
 import { NodeTable } from '../testing/table'
 
-/** What a node says at the end of a fetch that came to height 46, when its peers claim these final heights. */
+/**
+ * Returns the sentence for a sync that ended at height 46 while the peers claim the given final
+ * heights.
+ */
 function toldWith(claims: readonly number[]): string {
   const core = new NodeTable({ verify: () => true, founders: 1, parameters: {} }).cores[0]!
   core.peers.replaceLinks(claims.map(String))
@@ -16,17 +19,17 @@ function toldWith(claims: readonly number[]): string {
   return narrator.lastText
 }
 
-describe('the end of a fetch', () => {
-  it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])('is the tip where most peers are no further: $claims', ({ claims }) => {
+describe('end of a sync', () => {
+  it.each([{ claims: [] }, { claims: [47] }, { claims: [45, 46, 1_000_000] }])('reports that the node has caught up when most peers are not ahead: $claims', ({ claims }) => {
     expect(toldWith(claims)).toBe('Caught up at #46.')
   })
 
-  it('is none where most peers are further and did not send it', () => {
+  it('reports missing blocks when most peers are ahead but did not send them', () => {
     expect(toldWith([84, 85, 86])).toMatch(/^Nobody sends what comes after #46 just now, though peers say that #85 is final\./)
   })
 })
 
-describe('what slides over the page', () => {
+describe('toast notifications', () => {
   const agent = new Uint8Array(32)
   const news = [
     { kind: 'stalled', height: 9, present: 2, total: 5 },
@@ -40,7 +43,7 @@ describe('what slides over the page', () => {
     { kind: 'anchored', height: 9, hash: '', validators: 2 },
     { kind: 'anchor-refused', height: 9 }
   ] as const
-  it.each(news)('tells of “$kind” in the words of the page', event => {
+  it.each(news)('describes “$kind” without protocol jargon', event => {
     const narrator = new Narrator('owner')
     narrator.tell(new NodeTable({ verify: () => true, founders: 1, parameters: {} }).cores[0]!, event, 0)
     expect(narrator.lastText).toMatch(/[.]$/)
@@ -48,7 +51,7 @@ describe('what slides over the page', () => {
   })
 })
 
-it('whoever gives up its vote and stays has not left', () => {
+it('does not report an agent as having left when it stays connected as a light node', () => {
   const core = new NodeTable({ verify: () => true, founders: 2, parameters: {} }).cores[0]!
   const told = (): string => {
     const narrator = new Narrator('owner')

@@ -1,4 +1,4 @@
-/** From what happened to one sentence for people. */
+/** Turns core events into one-sentence feed entries for the user. */
 import { equalBytes, toHex } from '../../core/bytes'
 import { reasonName } from '../../core/taste/judge'
 import type { ReasonName } from '../../core/taste/judge'
@@ -16,7 +16,10 @@ function place(rank: number): string {
   return PLACES[rank] ?? `number ${rank + 1}`
 }
 
-/** Whose story it is: a node's own ("your block"), or that of somebody who only looks on and is none of the nodes. */
+/**
+ * Who reads the feed: the node's `owner`, who is addressed directly ("your block"), or an
+ * `onlooker`, who owns none of the nodes.
+ */
 export type Audience = 'owner' | 'onlooker'
 
 export class Narrator extends EventBook {
@@ -24,7 +27,10 @@ export class Narrator extends EventBook {
     super()
   }
 
-  /** @returns the sentence; null: there is nothing to say of it */
+  /**
+   * Adds the event to the feed.
+   * @returns the sentence, or null if the event is not reported
+   */
   tell(core: NodeCore, event: CoreEvent, now: number): string | null {
     const told = sentenceFor(core, event, this.audience)
     if (told !== null) this.say(told, now)
@@ -32,7 +38,10 @@ export class Narrator extends EventBook {
   }
 }
 
-/** Why whole stretches of heights are closed was told when it was found; each of them is no news. */
+/**
+ * If a whole range of heights is closed to this key, the user was warned when that was detected.
+ * The individual abstentions in the range are therefore not warnings.
+ */
 function tellAbstained({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): Told {
   if (code === 'key-in-use') return { kind: 'sync', text: `Abstained at #${height}: another node has promised with this key.`, height }
   if (code === 'below-watermark') return { kind: 'sync', text: `Abstained at #${height}: up to there this key may have promised something else.`, height }
@@ -54,7 +63,11 @@ function tellStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'sta
   }
 }
 
-/** A fetch also ends when those who are ahead failed to answer, and are not asked for a while. Their median tells: one that boasts cannot deny the tip. */
+/**
+ * A sync also ends when the peers that are ahead fail to respond and are skipped for a while. The
+ * median of the peers' heights decides whether the node has caught up, so a single peer that
+ * exaggerates cannot change the message.
+ */
 function tellSynced(core: NodeCore, height: number): Told {
   const heard = core.peers.all().filter(({ publicKey, light }) => publicKey !== null && !light)
   const ahead = medianLead(heard.map(({ finalHeight }) => finalHeight - height)) ?? 0
@@ -66,7 +79,7 @@ function tellSynced(core: NodeCore, height: number): Told {
   }
 }
 
-/** A block is named `#47`: screens make a link of it. */
+/** Sentences refer to a block as `#47`, which the screens turn into a link. */
 function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told | null {
   switch (event.kind) {
     case 'final':
@@ -103,7 +116,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
       return { kind: 'joined', text: `${nameOf(core, event.agent)} joined.`, height: event.height, agents: [toHex(event.agent)] }
     case 'left': {
       const key = toHex(event.agent)
-      // Whoever only checks blocks gives up its vote and stays.
+      // An agent that switches to a light node gives up its vote but stays connected.
       const isHere = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
       const text = isHere ? `${nameOf(core, event.agent)} leaves the votes to others.` : `${nameOf(core, event.agent)} left.`
       return { kind: 'left', text, height: event.height, agents: [key] }
@@ -157,7 +170,10 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
   }
 }
 
-/** Where proof of sync is asked for, each step of a turn is one line of the log; the feed tells only what became of it. */
+/**
+ * In families that require proof of sync, each step of a turn is written to the log. The feed shows
+ * only the outcome.
+ */
 export function miningLine(event: CoreEvent): string | null {
   if (event.kind === 'turn') return `${event.rank === 0 ? 'primary' : `backup ${event.rank}`} for height ${event.height}, waiting ${event.waitMs} ms`
   if (event.kind === 'claim') return claimLine(event)
@@ -182,7 +198,10 @@ function claimLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim'
   }
 }
 
-/** Why a validator is not pleased, after "…, because ". A reason of a newer version is named by no words. */
+/**
+ * The reasons why a validator disapproves, each worded to follow "because". A reason from a newer
+ * version has no entry and is left out of the sentence.
+ */
 const DISPLEASED: Partial<Record<ReasonName, string>> = {
   technical: 'it leaves transactions waiting',
   social: 'they have little to do with you',
@@ -198,7 +217,10 @@ const DISPLEASED: Partial<Record<ReasonName, string>> = {
   rival: 'you are rivals'
 }
 
-/** Only to the maker, and only what it could do better: approvals and the opinions on others' blocks stand beside the votes. */
+/**
+ * Reports only disapproval, and only to the block's proposer, who can act on it. Approvals and
+ * opinions of other nodes' blocks are displayed next to the votes instead.
+ */
 function tellOpinion(core: NodeCore, { height, hash, judge, opinion }: Extract<CoreEvent, { kind: 'opinion' }>, audience: Audience): Told | null {
   const block = core.tree.get(hash)
   if (audience !== 'owner' || opinion.verdict === 'approve' || block === undefined || !equalBytes(block.header.proposer, core.publicKey)) return null

@@ -19,7 +19,7 @@ const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fas
 const keys = [0, 1, 2, 3].map(i => new Uint8Array(32).fill(i + 1))
 const publicKeys = keys.map(key => createSigner(key).publicKey)
 
-/** Four live nodes; the first one's book is told of. */
+/** Starts four live nodes and records the first node's inputs in an arrival log. */
 async function room() {
   const clock = new TestClock(() => new Promise(resolve => setImmediate(resolve)), START)
   const hub = new Hub(clock)
@@ -44,8 +44,8 @@ async function room() {
   return { clock, nodes, book, stop: () => Promise.all(nodes.map(node => node.stop())) }
 }
 
-describe('what a node has heard', () => {
-  it('names maker and voters of each block, its own among them, and when they were heard', async () => {
+describe('ArrivalLog', () => {
+  it('records the proposer, the voters and the arrival times of each block, including the node’s own vote', async () => {
     const { clock, nodes, book, stop } = await room()
     await clock.runFor(25_000)
     const status = nodes[0]!.status()
@@ -58,14 +58,14 @@ describe('what a node has heard', () => {
       expect(publicKeys.map(toHex)).toContain(maker)
       expect(votes.map(({ voter }) => voter).toSorted()).toEqual(publicKeys.map(toHex).toSorted())
       expect(finalVotes.length).toBeGreaterThanOrEqual(3)
-      // A quorum is three of four: it was known with the third vote.
+      // The quorum is three of four, so the third vote notarises the block.
       expect(provedAt).toBe(votes[2]!.at)
       expect(at <= votes[0]!.at && provedAt! <= finalAt!).toBe(true)
     }
     await stop()
   })
 
-  it('tells only what is new since then, and that somebody has fallen silent', async () => {
+  it('returns only blocks changed since the given time, with no votes from a stopped node', async () => {
     const { clock, nodes, book, stop } = await room()
     await clock.runFor(15_000)
     await nodes[3]!.stop()
@@ -81,7 +81,7 @@ describe('what a node has heard', () => {
     await stop()
   })
 
-  it('keeps ten minutes, and no more blocks than it has room for', () => {
+  it('retains ten minutes of history, up to the block limit', () => {
     const book = new PastBook(new Uint8Array(32), START)
     const hear = (height: number, at: number): void => {
       const hash = height.toString(16).padStart(64, '0')

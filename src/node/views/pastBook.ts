@@ -1,4 +1,7 @@
-/** Writes down which blocks and votes come in when, and what the node makes of them. People wind it back; nothing that decides reads it. */
+/**
+ * Records when blocks and votes arrive and when blocks are notarised and finalised, so that the
+ * user can rewind the room. Consensus never reads this log.
+ */
 import { hexOf } from '../../core/bytes'
 import { VOTE_FINALISE } from '../../core/schema'
 import type { Vote } from '../../core/schema'
@@ -8,13 +11,13 @@ import type { HeardBlock, HeardVote, RoomPast } from '../../bridge/past'
 import type { Opening } from '../disk/openCore'
 import type { CoreEvent, Effect, GossipName, Input } from '../messages'
 
-/** How far back it reaches, ms: what has just happened to a class, and is still talked about. */
+/** How far back the log reaches. Ten minutes covers the events that a class is still discussing. */
 const KEPT_MS = 600_000
-/** Blocks that are kept: ten minutes of a class of thirty in which everybody makes one every five seconds. */
+/** The number of blocks retained: ten minutes of thirty nodes each proposing every five seconds. */
 const MOST_BLOCKS = 4096
 
 interface Kept extends Omit<HeardBlock, 'votes' | 'finalVotes'> {
-  /** By voter. */
+  /** Arrival times by voter. */
   votes: Map<string, number>
   finalVotes: Map<string, number>
   changedAt: number
@@ -23,10 +26,10 @@ interface Kept extends Omit<HeardBlock, 'votes' | 'finalVotes'> {
 const listed = (votes: ReadonlyMap<string, number>): HeardVote[] => Array.from(votes, ([voter, at]) => ({ voter, at }))
 
 export class PastBook {
-  /** In the order of their first word. */
+  /** Ordered by when each block was first seen. */
   readonly #blocks = new Map<string, Kept>()
 
-  /** @param from it listens since then, the node's clock */
+  /** @param from when recording started, by the node's clock */
   constructor(
     readonly networkId: Uint8Array,
     readonly from: number
@@ -34,7 +37,7 @@ export class PastBook {
 
   hear(input: Input | Opening, now: number, effects: readonly Effect[]): void {
     if (input.type === 'gossip') this.#message(input.message, now)
-    // What was missed is asked for again, and comes in one piece.
+    // Messages that the node missed and requested again arrive together in one reply.
     if (input.type === 'reply' && input.result.ok && input.result.value.kind === 'roundsReply') {
       const { announces, votes, certificates } = input.result.value.value
       for (const value of announces) this.#message({ kind: 'announce', value }, now)
@@ -47,7 +50,7 @@ export class PastBook {
     }
   }
 
-  /** @param since the node's clock; 0: all that is kept */
+  /** @param since a time by the node's clock, or 0 for everything retained */
   told(since: number, now: number): RoomPast {
     const blocks = [...this.#blocks.values()].filter(({ changedAt }) => changedAt >= since)
     return {

@@ -6,7 +6,7 @@ import { SILENCE_SLOTS } from '../recovery/coordinator'
 /** Slots after a stall within which an automatic recovery would have happened. */
 const RECOVERY_SLOTS = SILENCE_SLOTS + 2
 
-/** @param at this device's clock */
+/** @param at the current time by this device's clock */
 export function pauseView(core: NodeCore, at: number, nameOf: (publicKey: Uint8Array) => string): PauseView | null {
   const { rounds, tree } = core
   const now = core.roomTime(at)

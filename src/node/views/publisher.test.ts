@@ -3,7 +3,7 @@ import type { NodeSlices, Update } from '../../bridge/views'
 import type { Clock } from '../clock'
 import { Publisher } from './publisher'
 
-/** A clock that runs only when told to. */
+/** A clock that advances only when the test calls `advance`. */
 class HandClock implements Clock {
   time = 0
   #timers: { at: number; callback: () => void }[] = []
@@ -38,8 +38,11 @@ function setUp(bunchMs = 0) {
 
 const pulse = { from: 'a', to: 'b', kind: 'vote', height: 1, sentAt: 0, arriveAt: 1, lost: false } as const
 
-describe('the publisher', () => {
-  /** When updates come, after the first, while something changes every 50 ms for so long. */
+describe('Publisher', () => {
+  /**
+   * Changes a slice every 50 ms for `lastingMs` and returns the times of all updates after the
+   * first.
+   */
   async function toldAt(lastingMs, tell) {
     const { clock, slices, publisher } = setUp(400)
     const times = []
@@ -52,13 +55,13 @@ describe('the publisher', () => {
     return times.slice(1)
   }
 
-  it('tells a bunch of changes once, when it is over, and one that goes on all the same', async () => {
+  it('sends one update after a short burst of changes, and periodic updates during a long one', async () => {
     expect(await toldAt(0, 'changed')).toEqual([100])
     expect(await toldAt(200, 'changed')).toEqual([300])
     expect(await toldAt(900, 'changed')).toEqual([400, 800, 1000])
   })
 
-  it('looks seldom at what routine has changed, and does look', async () => {
+  it('picks up routine changes at a low rate', async () => {
     expect(await toldAt(4000, 'routine')).toEqual([1600, 3200])
   })
 
@@ -77,7 +80,7 @@ describe('the publisher', () => {
     expect(got).toHaveLength(2)
   })
 
-  it('does not take it for a change that time goes on', async () => {
+  it('does not treat the passing of time as a change', async () => {
     const { clock, slices, publisher } = setUp()
     const peer = { peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: null, sinceS: 10, cut: false } as const
     slices.status = { height: 1, at: 100 } as NodeSlices['status']
@@ -100,7 +103,7 @@ describe('the publisher', () => {
     expect(got[2]!.slices).toEqual({ peers: [{ ...peer, sinceS: 20 }] })
   })
 
-  it('sends counts along with what people wait for, or by themselves after two seconds', async () => {
+  it('sends counters with the next urgent change, or on their own after two seconds', async () => {
     const { clock, slices, publisher } = setUp()
     const peer = { peerId: 'x', transport: 'tab', publicKey: null, name: null, finalHeight: 1, sinceS: 0, cut: false } as const
     slices.peers = [peer]
@@ -124,7 +127,7 @@ describe('the publisher', () => {
     expect(got[3]!.slices.peers).toEqual([{ ...peer, finalHeight: 4, cut: true }])
   })
 
-  it('coalesces ten thousand changes into ten updates a second', async () => {
+  it('coalesces ten thousand changes into ten updates per second', async () => {
     const { clock, slices, publisher } = setUp()
     let count = 0
     publisher.subscribe(() => {
@@ -140,7 +143,7 @@ describe('the publisher', () => {
     expect(count).toBe(10)
   })
 
-  it('keeps its pace, and tells what comes after a rest as soon as ever', async () => {
+  it('respects the minimum interval without delaying the first change after an idle period', async () => {
     const { clock, slices } = setUp()
     const publisher = new Publisher<Update>({ slices: () => slices, eventsSince: () => [], decorate: update => update }, clock, 250)
     const at: number[] = []
@@ -155,7 +158,7 @@ describe('the publisher', () => {
     expect(at).toEqual([50, 300, 550, 1100])
   })
 
-  it('tells at once who comes, and gathers what changes at a time', async () => {
+  it('updates a new subscriber or newly visible page immediately and coalesces nearby changes', async () => {
     const { clock, slices, publisher } = setUp()
     const got: Update[] = []
     const change = (blocksFinal: number) => {
@@ -181,7 +184,7 @@ describe('the publisher', () => {
     expect(got).toHaveLength(3)
   })
 
-  it('waits for a slow listener, and then sends the newest state once', async () => {
+  it('waits for a slow listener and then sends only the latest state', async () => {
     const { clock, slices, publisher } = setUp()
     const got: Update[] = []
     let release = (): void => undefined
@@ -203,7 +206,7 @@ describe('the publisher', () => {
     expect(got[1]!.slices.agents).toEqual([{ blocksFinal: 5 }])
   })
 
-  it('is silent while hidden, and keeps no more pulses than its limit', async () => {
+  it('sends nothing while hidden and limits the number of buffered pulses', async () => {
     const { clock, publisher } = setUp()
     const got: Update[] = []
     publisher.subscribe(update => void got.push(update))

@@ -1,24 +1,39 @@
 /**
- * Sends views to subscribers: only slices that changed, at most ten times a second, the next only after the last was taken, nothing while hidden. Ten
- * thousand single callbacks would block a page for a fifth of a second; ten coalesced ones do not show.
+ * Publishes a node's views to subscribers. It sends only changed slices, at most ten times per
+ * second, only after the subscriber has handled the previous update, and never while the page is
+ * hidden. Ten thousand separate callbacks would block the page for 200 ms, whereas ten coalesced
+ * updates are unnoticeable.
  */
 import type { EventView, NodeSlices, Pulse, SliceName, Update } from '../../bridge/views'
 import type { Clock } from '../clock'
 
-/** What changes within this time of a first change is told with it: votes come in bunches, and a person takes it for the same moment. Ten updates a second at most. */
+/**
+ * Changes within this time of the first are sent in one update, which limits updates to ten per
+ * second. Votes arrive in bursts, and the user perceives them as simultaneous.
+ */
 const GATHER_MS = 100
-/** Between two updates of a live node: four a second tell how a block becomes final, and each one is a painting of the page. */
+/**
+ * The minimum time between a live node's updates. Each update repaints the page, and four per
+ * second are enough to show a block becoming final.
+ */
 export const LIVE_PACE_MS = 250
-/** While changes keep coming, a live node's update waits for their end so long at most: where a block is final in this time, it is painted once. */
+/**
+ * The longest that a live node delays an update while changes keep arriving. A block that is
+ * finalised within this time causes only one repaint.
+ */
 export const LIVE_BUNCH_MS = 400
-/** What time and routine change, such as who counts as present, is looked at so often where nothing else happens: each look derives all views. */
+/**
+ * How often an idle node checks for gradual changes, such as which validators count as present.
+ * Each check derives all views.
+ */
 const ROUTINE_MS = 1500
-/** Pulses kept for the next update; more are counted, not sent. */
+/** The number of pulses buffered for the next update. Further pulses are counted but not sent. */
 const PULSES_KEPT = 256
 
 /**
- * What is compared of slices that tell the time. Time that passes is no change: a node at rest would
- * send them five times a second. The age of a link is sent again after ten seconds.
+ * Selects what to compare in slices that contain a time, so that the mere passing of time is not a
+ * change. Otherwise an idle node would send these slices five times per second. The age of a link
+ * is resent every ten seconds.
  */
 const COMPARED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   status: status => ({ ...status, at: 0 }),
@@ -26,21 +41,23 @@ const COMPARED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } =
 }
 
 /**
- * What somebody waits for in slices that are mostly counts. With each message of a peer some count rises: it goes along with the next update, or by itself after `COUNTS_MS`. In a room of five
- * half of all updates would be of nothing else.
+ * Selects the fields that must be sent promptly in slices that consist mostly of counters. Every
+ * peer message increments some counter, so counter changes wait for the next update or for
+ * `MAX_COUNTER_AGE_MS`. Otherwise half of all updates in a room of five would contain only
+ * counters.
  */
 const AWAITED: { [Name in SliceName]?: (slice: NodeSlices[Name]) => unknown } = {
   peers: peers => peers.map(({ cut, name, peerId, transport }) => [peerId, transport, name, cut]),
   info: ({ addresses, dataPath, knownRules, light, missing, relays }) => [addresses, dataPath, knownRules, light?.newestHeadMs, missing, relays],
   storage: ({ budgetBytes, snapshots, troubles }) => [budgetBytes, snapshots.length, troubles]
 }
-/** How old counts may be where nothing else happens. */
+/** How stale counters may become when nothing else changes. */
 const COUNTS_MS = 2000
 
 interface Subscriber<U> {
   listener: (update: U) => void | Promise<void>
   sent: Map<SliceName, string>
-  /** What was awaited of the slices that were sent. */
+  /** The urgent fields of each slice, serialised as they were last sent. */
   awaited: Map<SliceName, string>
   lastSeq: number
   busy: boolean
@@ -49,7 +66,7 @@ interface Subscriber<U> {
 export interface PublisherSource<U> {
   slices(): Partial<NodeSlices>
   eventsSince(seq: number): EventView[]
-  /** Adds what a plain update does not have. */
+  /** Adds source-specific fields to an update. */
   decorate(update: Update): U
 }
 
@@ -64,16 +81,16 @@ export class Publisher<U extends Update> {
   #dropped = 0
   #toldAt = -Infinity
   #lookedAt = -Infinity
-  /** The first and the newest change that wait to be told. */
+  /** The times of the first and the latest change that have not been sent yet. */
   #bunch = { from: -Infinity, to: -Infinity }
   readonly #texts = new Map<string, { slice: unknown; text: string }>()
 
   constructor(
     readonly source: PublisherSource<U>,
     readonly clock: Clock,
-    /** Least time between two updates. */
+    /** The minimum time between two updates. */
     readonly paceMs = GATHER_MS,
-    /** Longest wait for the end of a bunch of changes. */
+    /** The maximum time to wait for a burst of changes to end. */
     readonly bunchMs = 0
   ) {}
 
@@ -104,7 +121,10 @@ export class Publisher<U extends Update> {
     this.changed()
   }
 
-  /** Something may have changed: an update follows, with all that changes until then. */
+  /**
+   * Signals that the views may have changed. Schedules an update that includes all changes up to
+   * the time it is sent.
+   */
   changed(): void {
     this.#due = true
     const now = this.clock.now()
@@ -114,7 +134,10 @@ export class Publisher<U extends Update> {
     this.#bunch.from = now
   }
 
-  /** Time has passed, or something has happened that seldom shows. To be called again and again. */
+  /**
+   * Schedules an update if the views have not been derived recently. Call it periodically, and
+   * after inputs that rarely change a view.
+   */
   routine(): void {
     if (this.#cancel === null && Math.abs(this.clock.now() - this.#lookedAt) >= ROUTINE_MS) this.changed()
   }
@@ -124,7 +147,9 @@ export class Publisher<U extends Update> {
     this.#subscribers.clear()
   }
 
-  /** @param inMs at once for who has just come: it has an older state, or none */
+  /**
+   * @param delayMs 0 for a new subscriber or a newly visible page, whose state is missing or stale
+   */
   #tell(inMs: number): void {
     this.#due = true
     this.#cancel?.()
@@ -137,7 +162,7 @@ export class Publisher<U extends Update> {
   #ring(): void {
     const { from, to } = this.#bunch
     const leftMs = Math.min(to + GATHER_MS, from + this.bunchMs) - this.clock.now()
-    // More is left only by a clock that was set back.
+    // The remaining time exceeds COALESCE_MS only if the clock was set back.
     this.#cancel = leftMs > 0 && leftMs <= GATHER_MS ? this.clock.after(leftMs, () => this.#ring()) : null
     if (this.#cancel === null && this.#due && this.#visible) this.#push()
   }
@@ -163,7 +188,7 @@ export class Publisher<U extends Update> {
       if (changed.length === 0 && events.length === 0 && pulses.length === 0) continue
       const awaited = changed.map(([name, text]) => [name, awaitedOf(name, slices[name]) ?? text] as const)
       const isAwaited = events.length > 0 || pulses.length > 0 || awaited.some(([name, text]) => subscriber.awaited.get(name) !== text)
-      // Whatever happens next takes them along: a node is never still for long.
+      // Counter-only changes wait for the next update, which is never far off.
       if (!isAwaited && now - toldAt < COUNTS_MS) continue
       for (const [name, text] of awaited) subscriber.awaited.set(name, text)
       for (const [name, text] of changed) subscriber.sent.set(name, text)
@@ -175,7 +200,10 @@ export class Publisher<U extends Update> {
     if (this.#due) this.changed()
   }
 
-  /** What is compared. A slice that is derived once for each state is the same object until the next. */
+  /**
+   * Serialises a slice for comparison. A slice that is derived once per state keeps its object
+   * identity, so its text is cached.
+   */
   #textOf(name: SliceName, slice: unknown): string {
     const last = this.#texts.get(name)
     if (last !== undefined && last.slice === slice) return last.text
@@ -190,7 +218,7 @@ export class Publisher<U extends Update> {
     try {
       await subscriber.listener(update)
     } catch {
-      // The page went away in the middle of a call: nobody is listening any more.
+      // The page closed during the call, so drop the subscriber.
       this.#subscribers.delete(id)
     } finally {
       subscriber.busy = false
@@ -198,7 +226,10 @@ export class Publisher<U extends Update> {
   }
 }
 
-/** Null: all of it. */
+/**
+ * Serialises the slice's urgent fields.
+ * @returns null if the whole slice is urgent
+ */
 function awaitedOf(name: SliceName, slice: unknown): string | null {
   const awaited = AWAITED[name] as ((slice: unknown) => unknown) | undefined
   return awaited === undefined ? null : JSON.stringify(awaited(slice))

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { ReasonCode } from '../../bridge/views'
 import { reasonOf } from './reasons'
 
-/** One of each, with facts as a node would give them. */
+/** One reason per code, with realistic arguments. */
 const REASONS = [
   reasonOf('eligible'),
   reasonOf('not-registered', true),
@@ -22,13 +22,13 @@ const REASONS = [
   reasonOf('fork')
 ]
 
-it('each code has one sentence, and each sentence one code', () => {
+it('has a distinct, complete sentence for each code', () => {
   const codes: Record<ReasonCode, string> = Object.fromEntries(REASONS.map(({ reason, reasonCode }) => [reasonCode, reason])) as never
   expect(new Set(Object.values(codes)).size).toBe(REASONS.length)
   for (const sentence of Object.values(codes)) expect(sentence).toMatch(/^\S.*\.$/)
 })
 
-it('nobody else has words for the codes', () => {
+it('defines the sentences for the reason codes in only one file', () => {
   const root = join(import.meta.dirname, '../../..')
   const files = ['src', 'workers', 'headless'].flatMap(folder =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })

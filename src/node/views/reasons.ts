@@ -1,5 +1,6 @@
 /**
- * Why a node may or may not make the next block: one sentence for each code, the cause first and then what helps. Page, console and HTTP API all show these very words.
+ * The sentence for each reason why a node can or cannot propose the next block. Each gives the
+ * cause and then the remedy. The page, the console and the HTTP API all show this text.
  */
 import type { ReasonCode, Status } from '../../bridge/views'
 

@@ -1,17 +1,21 @@
-/** Who judges signatures for a node, and what people are told of it: how much the cache saves, and whether the second thread works. */
+/**
+ * Sets up a node's signature verifier, with counters that show how much work the cache and the
+ * compute thread take over.
+ */
 import type { SignatureCountView } from '../../bridge/views'
 import type { ComputeThread } from '../../core/crypto/computeThread'
 import { VerificationCache } from '../../core/crypto/verificationCache'
 import { createAsyncVerifier, createOffloadingVerifier } from '../../core/crypto/verifier'
 import type { AsyncFastVerifier, AsyncVerifier } from '../../core/crypto/verifier'
 
-/** What is shown before anybody has counted. */
+/** The counts shown before any have been collected. */
 export const NO_SIGNATURES: SignatureCountView = { known: 0, here: 0, elsewhere: 0 }
 
 /**
- * Few signatures on the spot, whole blocks on a thread of their own: the node goes on meanwhile.
- * @param fast the platform's verifier; null where it has none
- * @param elsewhere the compute thread; null: there is none
+ * Creates a verifier that checks small batches on this thread and offloads whole blocks to the
+ * compute thread, so that the node stays responsive.
+ * @param fast the platform's verifier, or null if it has none
+ * @param elsewhere the compute thread, or null if there is none
  */
 export function signatureJudge(
   fast: AsyncFastVerifier | null,

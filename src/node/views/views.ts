@@ -1,6 +1,6 @@
 /**
- * What a person may see of a node, derived afresh from the core each time: nothing here is stored, so nothing here can be out of date. Works on a live core
- * and on a simulated one alike.
+ * Derives a node's status, chain, round and agent views. They are recomputed from the core on each
+ * call, so they cannot go stale. The same functions serve live and simulated cores.
  */
 import { equalBytes, fromHex, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -39,16 +39,22 @@ import { pauseView } from './pauseView'
 import { reasonOf } from './reasons'
 import type { NodeCore } from '../nodeCore'
 
-/** Heights below the final block that the chain view shows. */
+/** The number of heights below the latest final block that the chain view shows. */
 const CHAIN_VIEW_DEPTH = 40
-/** Blocks in a chain view at most: a class of 30 that all propose makes 30 a height. */
+/**
+ * The maximum number of blocks in a chain view. A class of 30 nodes that all propose produces 30
+ * blocks per height.
+ */
 const CHAIN_VIEW_BLOCKS = 400
-/** Candidates of a round that are listed. */
+/** The maximum number of a round's candidates that are listed. */
 const CANDIDATES_SHOWN = 40
 
 const knownNames = new WeakMap<AgentRecord, string | null>()
 
-/** Views ask for the same few names all the time, and a state hands out the same record for as long as nothing in it changes. */
+/**
+ * Caches decoded names by record. Views request the same names repeatedly, and a state returns the
+ * same record object until the record changes.
+ */
 function nameIn(record: AgentRecord): string | null {
   let name = knownNames.get(record)
   if (name === undefined) knownNames.set(record, (name = nameFromBytes(record.name)))
@@ -60,7 +66,7 @@ export function nameOf(core: NodeCore, publicKey: Uint8Array): string {
   return (record === null ? null : nameIn(record)) ?? `agent ${toHex(agentIdOf(publicKey)).slice(0, 6)}`
 }
 
-// ---------------------------------------------------------------------------------------------------------------- status
+// ------------------------------------------------------------------------------------------ status
 
 export interface Surroundings {
   peerId: string
@@ -68,7 +74,7 @@ export interface Surroundings {
   role: Status['role']
   peers: Status['peers']
   version: string
-  /** False while the store refuses promises: then the node abstains. */
+  /** False while the store cannot persist vote records, in which case the node abstains. */
   storeSound: boolean
 }
 
@@ -93,7 +99,7 @@ function reasonFor(core: NodeCore, around: Surroundings, now: number): Pick<Stat
   return reasonOf(state === null || !isInPool(core.rules.familyOf(state), state, core.publicKey) ? 'no-turn' : 'eligible')
 }
 
-/** @param at this node's clock, ms */
+/** @param at the current time in ms by this node's clock */
 export function statusView(core: NodeCore, around: Surroundings, at: number): Status {
   const now = core.roomTime(at)
   const { final } = core.tree
@@ -151,7 +157,11 @@ export function modeName({ family, mode }: ChainConfig): string {
   return FAMILIES.find(({ id }) => id === family)?.modes[mode] ?? String(mode)
 }
 
-/** What the genesis says of the room. @param version of the rules in force @param nameOf of a public key */
+/**
+ * Returns the room settings that are determined by the genesis.
+ * @param version the rules version in force
+ * @param nameOf returns the agent name for a public key
+ */
 export function roomOf(
   genesis: Genesis,
   version: number,
@@ -198,12 +208,15 @@ function roomRules(core: NodeCore): RoomRules {
 
 export const FAMILY_VIEWS = FAMILIES.map(module => ({ name: module.name, modes: [...module.modes], parameters: parametersOf(module, module.defaultConfig(0)) }))
 
-/** A fee that is cut up without a rest. */
+/** A sample fee for measuring the proposer's share. It divides without a remainder. */
 const TRIAL_FEE = 1000n
-/** By state, which is never changed: a status is made several times a second, a state once per block. */
+/**
+ * Caches the payout per state. States are immutable and change once per block, whereas the status
+ * is derived several times per second.
+ */
 const payouts = new WeakMap<WorldState, PayoutView>()
 
-/** The family's own rule, asked about the next block as if this node made it. */
+/** Evaluates the family's payout rule for the next block as if this node proposed it. */
 function payoutOf(core: NodeCore, state: WorldState): PayoutView {
   const known = payouts.get(state)
   if (known !== undefined) return known
@@ -218,7 +231,10 @@ export function roomTerms({ registrationGrant, missedSlotPenalty, epochLength, l
   return { registrationGrant: String(registrationGrant), missedSlotPenalty: String(missedSlotPenalty), epochLength, lookahead, heartbeatTtl, minCommittee }
 }
 
-/** R9: the registry at the end of an epoch decides a set `lookahead` epochs on, so some sets are known in advance. */
+/**
+ * The registry at the end of an epoch decides the validator set `lookahead` epochs after the next,
+ * so some sets are known in advance (R9).
+ */
 function seatView(core: NodeCore): SeatView {
   const { epochLength, heartbeatTtl, lookahead, minCommittee } = core.genesis
   const head = core.head()
@@ -232,9 +248,9 @@ function seatView(core: NodeCore): SeatView {
   return { registeredAt, votesFrom: seated === undefined ? null : firstOf(seated), members, membersNeeded: minCommittee }
 }
 
-// ----------------------------------------------------------------------------------------------------------------- blocks
+// ------------------------------------------------------------------------------------------ blocks
 
-/** Hashes on the final chain, as far down as the tree remembers. */
+/** Returns the hashes of the final chain, as far back as the tree holds it. */
 export function finalChain(core: NodeCore): Set<string> {
   const hashes = new Set<string>()
   for (let entry: BlockEntry | undefined = core.tree.final; entry !== undefined; entry = core.tree.get(entry.parent)) hashes.add(entry.hash)
@@ -310,7 +326,7 @@ export function chainView(core: NodeCore): ChainView {
 export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldState): Candidate[] {
   const record = core.rounds.peek(parent.height + 1)
   const family = core.rules.familyOf(state)
-  // By claims two may hold one rank; then the family says which is better.
+  // In families that rank by claims, two blocks can have the same rank. The family breaks the tie.
   const children = core.tree
     .at(parent.height + 1)
     .filter(entry => entry.parent === parent.hash)
@@ -318,7 +334,8 @@ export function candidatesOn(core: NodeCore, parent: BlockEntry, state: WorldSta
   const mine = toHex(core.publicKey)
   const listed = family.ranking(state)
   const places = listed.map(({ publicKey, ticket }, rank) => ({ publicKey, rank, ticket: toHex(ticket).slice(0, 8) }))
-  // Where a claim decides, or the first list has passed, the blocks themselves say who stands where.
+  // A proposer is missing from the ranking if claims decide the order or all listed turns have
+  // passed. Its rank then comes from its block.
   for (const { header } of children) {
     const known = places.some(({ publicKey }) => toHex(publicKey) === toHex(header.proposer))
     if (!known) places.push({ publicKey: header.proposer, rank: header.rank, ticket: '' })
@@ -365,7 +382,7 @@ export function roundView(core: NodeCore): RoundView | null {
   }
 }
 
-// ----------------------------------------------------------------------------------------------------------------- agents
+// ------------------------------------------------------------------------------------------ agents
 
 const AGENT_STATUSES: Readonly<Record<number, AgentView['status']>> = {
   [AGENT_ACTIVE]: 'active',
@@ -402,9 +419,12 @@ export function agentView(agent: AgentRecord, seen: Pick<AgentView, 'validator' 
   }
 }
 
-// ----------------------------------------------------------------------------------------------------------------- blocks
+// --------------------------------------------------------------------------------------- block ids
 
-/** 'height', 32 bytes of hex, or null for what is neither. */
+/**
+ * Parses a block id as a height or a 32-byte hex hash.
+ * @returns null if it is neither
+ */
 export function parseBlockId(id: number | string): number | string | null {
   if (typeof id === 'number') return Number.isInteger(id) && id >= 0 && id < 2 ** 32 ? id : null
   if (/^\d{1,10}$/.test(id)) return parseBlockId(Number(id))

@@ -1,4 +1,4 @@
-/** Another family, mode or pace for a room, as its authority asks for it. */
+/** A change of family, mode or timing that a room's authority requests. */
 import type { Failure } from '../../bridge/api'
 import { checkConfig, configWith, FAMILIES, familyModule } from '../../core/families/registry'
 import type { Intent } from '../messages'
@@ -6,7 +6,10 @@ import { refuse } from './fields'
 
 export interface WantedConfiguration {
   readonly family: string
-  /** Null: the family's first one. So with the others: what is left out stays as it is by default. */
+  /**
+   * Null selects the family's first mode. The other fields likewise fall back to the family's
+   * defaults.
+   */
   readonly mode: string | null
   readonly blockIntervalMs: number | null
   readonly slotMs: number | null

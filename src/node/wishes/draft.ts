@@ -1,4 +1,7 @@
-/** The meme of a wish: whether it has the parts of a draft. What they may hold is decided with its content (social/content.ts). */
+/**
+ * Checks the shape of the meme draft in an intent. The values are validated later, in
+ * social/memeContent.ts.
+ */
 import type { MemeDraft, MemeLayer, MemeContentView } from '../../bridge/memes'
 import { field, listOf, optional, partsOf, text } from './fields'
 import type { Reader } from './fields'
@@ -16,7 +19,7 @@ const CONTENTS: Readonly<Record<MemeContentView['format'], Reader<object>>> = {
   picture: partsOf({ picture: partsOf({ template: number, ground: number, layers: listOf(by('kind', LAYERS)) }) })
 }
 
-/** Which parts there are depends on the field `name`. */
+/** Reads an object with the reader selected by the value of its field `name`. */
 function by<T>(name: string, readers: Readonly<Record<string, Reader<object>>>): Reader<T> {
   const table = new Map<unknown, Reader<object>>(Object.entries(readers))
   return raw => {

@@ -1,4 +1,4 @@
-/** Evidence that people bring before the room, as the payload of a transaction. */
+/** Builds the conflict transactions with which users submit evidence for a dispute. */
 import type { Failure } from '../../bridge/api'
 import { compareBytes } from '../../core/bytes'
 import { decode, encode } from '../../core/codec'
@@ -15,13 +15,16 @@ import type { Composed } from './payloads'
 
 const conflict = (kind: number, evidence: Uint8Array): Composed => composed(TX_CONFLICT, ConflictPayload, { kind, evidence })
 
-/** A member of two alliances that exclude each other. One order only, so that one fact has one spelling. */
+/**
+ * Builds evidence that an agent is in two mutually exclusive alliances. The ids are sorted so that
+ * the same fact always has the same encoding.
+ */
 export function clash(member: Uint8Array, one: Uint8Array, other: Uint8Array): Composed {
   const [first, second] = [one, other].sort(compareBytes)
   return conflict(CONFLICT_CLASH, encode(ClashEvidence, { member, first: first!, second: second! }))
 }
 
-/** Two signed transactions of one sender with one number, by their bytes. */
+/** Builds evidence from two encoded transactions that one sender signed with the same nonce. */
 export function divergence(...both: [Uint8Array, Uint8Array]): Composed | Failure {
   const [one, other] = both.map(bytes => decode(Transaction, bytes))
   if (!one?.ok || !other?.ok) return refuse('bad-conflict', 'One of the two transactions cannot be read. Copy the hex digits of their bytes whole.')
@@ -30,8 +33,9 @@ export function divergence(...both: [Uint8Array, Uint8Array]): Composed | Failur
 }
 
 /**
- * What an agent has signed about itself, against its record in the state of that height, with the proof.
- * @param stateAt the state after the block of a height, as far as it is here
+ * Builds evidence that an agent's signed claim about itself contradicts its record at that height,
+ * including a Merkle proof of the record.
+ * @param stateAt returns the state after the block at a height, or null if it is not in memory
  */
 export function falseClaim(bytes: Uint8Array, stateAt: (height: number) => WorldState | null): Composed | Failure {
   const claim = decode(RecordClaim, bytes)

@@ -1,27 +1,31 @@
 /**
- * The fields of what people ask for, as they come from outside: a console, a page and a script send whatever they like, and text in the place of numbers. A field that cannot be read
- * is refused with the sentence that says what it should be.
+ * Readers for the fields of an intent. Intents come from the console, pages and scripts, so a field
+ * can hold any value, and numbers may arrive as strings. An invalid field is rejected with a
+ * message that describes the expected value.
  */
 import type { Failure } from '../../bridge/api'
 import { fromHex, utf8 } from '../../core/bytes'
 import { pastedHex } from '../../core/pasted'
 
 export interface Field<T> {
-  /** @returns undefined for what it cannot be */
+  /** @returns undefined if the value is invalid */
   read(raw: unknown): T | undefined
   readonly refusal: Failure
 }
 
-/** A value by its field's name. */
+/** Maps a set of fields to the types of their values. */
 export type ValuesOf<F> = { [N in keyof F]: F[N] extends Field<infer T> ? T : never }
 
 export const refuse = (code: string, message: string): Failure => ({ ok: false, code, message })
 
-/** What a field is, without its refusal: also an item of a list or a part of a whole. */
+/**
+ * Parses a value, but has no rejection message of its own. Readers are also used for list items and
+ * object properties.
+ */
 export type Reader<T> = Field<T>['read']
 
 export const text: Reader<string> = raw => (typeof raw === 'string' ? raw : undefined)
-/** As the chain keeps it: UTF-8, at most so many bytes. */
+/** Reads a string as the UTF-8 bytes stored on the chain, up to `max` bytes. */
 export const utf8Text =
   (most: number): Reader<Uint8Array> =>
   raw => {
@@ -29,16 +33,16 @@ export const utf8Text =
     return written !== null && written.length <= most ? written : undefined
   }
 export const flag: Reader<boolean> = raw => (typeof raw === 'boolean' ? raw : undefined)
-/** As a number or as its digits. */
+/** Reads a non-negative integer of at most 18 digits, given as a number, bigint or string. */
 const digits: Reader<string> = raw => (['string', 'number', 'bigint'].includes(typeof raw) && /^\d{1,18}$/.test(String(raw)) ? String(raw) : undefined)
 
-/** Amounts, thousandths. */
+/** Reads an amount in thousandths. */
 export const thousandths: Reader<bigint> = raw => {
   const found = digits(raw)
   return found === undefined ? undefined : BigInt(found)
 }
 
-/** A whole number that has so many bytes on the chain. */
+/** Reads an unsigned integer that fits into the given number of bytes. */
 export const whole =
   (bytes: 1 | 2 | 4): Reader<number> =>
   raw => {
@@ -46,16 +50,19 @@ export const whole =
     return number < 2 ** (8 * bytes) ? number : undefined
   }
 
-/** A public key, the id of a meme, an alliance or a conflict. */
+/** Reads 32 bytes in hex: a public key, or the id of a meme, alliance or conflict. */
 export const id: Reader<Uint8Array> = raw => {
   const bytes = typeof raw === 'string' ? fromHex(pastedHex(raw)) : null
   return bytes?.length === 32 ? bytes : undefined
 }
 
-/** Bytes of any length as hex digits, as people copy them. */
+/** Reads hex of any length, tolerating the stray characters that come with pasted text. */
 export const bytes: Reader<Uint8Array> = raw => (typeof raw === 'string' ? (fromHex(pastedHex(raw)) ?? undefined) : undefined)
 
-/** One of these names, as its number on the chain. @param first number of the first name */
+/**
+ * Reads one of the given names and returns its numeric value on the chain.
+ * @param first the value of the first name
+ */
 export const numberOf =
   (names: readonly string[], first: number): Reader<number> =>
   raw => {
@@ -63,7 +70,7 @@ export const numberOf =
     return place < 0 ? undefined : first + place
   }
 
-/** Numbers by name; which ones there are is not known here. */
+/** Reads an object of named numbers. The caller validates its keys and values. */
 export const dictionary: Reader<Readonly<Record<string, number>>> = raw =>
   typeof raw === 'object' && raw !== null && !Array.isArray(raw) ? (raw as Record<string, number>) : undefined
 
@@ -74,7 +81,7 @@ export const listOf =
     return items.includes(undefined) ? undefined : (items as T[])
   }
 
-/** Several fields that are refused as one. */
+/** Reads an object, which is invalid as a whole if any of its properties is invalid. */
 export const partsOf =
   <P extends Record<string, Reader<unknown>>>(parts: P): Reader<{ [N in keyof P]: P[N] extends Reader<infer T> ? T : never }> =>
   raw => {
@@ -83,7 +90,7 @@ export const partsOf =
     return found.some(([, value]) => value === undefined) ? undefined : (Object.fromEntries(found) as never)
   }
 
-/** May be left out. */
+/** Returns `fallback` if the value is omitted. */
 export const optional =
   <T, U>(read: Reader<T>, instead: U): Reader<T | U> =>
   raw =>

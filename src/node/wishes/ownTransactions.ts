@@ -1,4 +1,7 @@
-/** What this agent wants of the chain: intents become signed transactions, wait in the mempool, and are handed on until a block takes them. */
+/**
+ * Manages this agent's transactions. It signs intents, adds them to the mempool, and resends them
+ * until a block includes them.
+ */
 import { equalBytes, hexOf, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { decode, decodeChecked, encode } from '../../core/codec'
@@ -21,42 +24,55 @@ import type { PeerId } from '../ports'
 import { evidencePayload, payloadOf } from './payloads'
 import type { Composed } from './payloads'
 
-/** Block intervals after which own transactions that are still waiting are handed to a peer directly. */
+/** The number of block intervals after which pending transactions are sent directly to a peer. */
 const RESUBMIT_INTERVALS = 2
-/** Own transactions that are watched until a final block has them, or another of the same nonce; more than wait in any mempool for one sender. */
+/**
+ * The maximum number of own transactions tracked until their nonce is used in a final block. It
+ * exceeds a mempool's limit for one sender.
+ */
 const MAX_ASKED = 64
-/** Blocks that have lost and are remembered: twice a tentative chain of a room that leaks. */
+/**
+ * The maximum number of orphaned block hashes retained, twice the length of a tentative chain
+ * during an inactivity leak.
+ */
 const MAX_LOST = 512
-/** The node asks for these again by itself. */
+/** The intents that the node repeats by itself when necessary, so they need no tracking. */
 const UPKEEP: ReadonlySet<Intent['kind']> = new Set(['register', 'heartbeat', 'produce', 'shares'])
 /**
- * Heights above the final block from which on a heartbeat names a tentative one, which makes it void on every other branch: half of what the rule allows, for it waits for
- * its block, too.
+ * The distance between the head and the final block beyond which a heartbeat names a tentative
+ * block, which makes it invalid on other branches. It is half of the allowed window, because the
+ * heartbeat also has to wait for inclusion.
  */
 export const heartbeatLag = (genesis: Pick<Genesis, 'heartbeatTtl'>): number => Math.floor(heartbeatWindow(genesis) / 2)
 
 export class OwnTransactions {
-  /** The person has said goodbye; until they come back. */
+  /** True from the time the user leaves the room until the user rejoins. */
   leaving = false
-  /** The person has asked for no turns, where producers have to ask; until the next start. */
+  /**
+   * True if the user has opted out of proposing, in a family where producers must opt in. It is
+   * reset on restart.
+   */
   resting = false
   #resubmitAt = 0
   #toMaker = false
-  /** Hashes of blocks that have lost, the oldest first. */
+  /** The hashes of blocks on abandoned branches, oldest first. */
   readonly #lost = new Set<string>()
-  /** What a person or a policy asked for and no final block has yet, by id. */
+  /** The transactions requested by the user or an agent policy that are not final yet, by id. */
   readonly #asked = new Map<string, Pick<Transaction, 'kind' | 'fee' | 'payload' | 'nonce'>>()
-  /** Waits for this agent's own next block. */
+  /** An intent that is held back for this agent's own next block. */
   #attached: Composed | null = null
 
   constructor(readonly desk: Desk) {}
 
-  /** A meme waits for this agent's next block. */
+  /** Whether a meme is waiting for this agent's next block. */
   get memeAttached(): boolean {
     return this.#attached !== null
   }
 
-  /** Anybody's transaction. @returns why it does not wait in the mempool now, or null */
+  /**
+   * Validates a transaction from any sender and adds it to the mempool.
+   * @returns the reason for rejection, or null if it was added
+   */
   take(transaction: Transaction): Failure | null {
     return this.#refusal(transaction) ?? this.desk.mempool.add(transaction)
   }
@@ -66,11 +82,12 @@ export class OwnTransactions {
     const failure = transactionRules(desk.rules).check(this.#contextOnTip(), transaction)
     const waitsForOthers = failure?.code === 'nonce-gap' || (failure?.code === 'unknown-sender' && desk.mempool.of(transaction.sender).length > 0)
     if (failure !== null && !waitsForOthers) return failure
-    // Void wherever it stands in its sender's line. Peers hand it on that have not seen the branch lose.
+    // A heartbeat that names an orphaned block is invalid at any nonce. Peers that have not seen
+    // the branch lose still relay it.
     return this.#namesLost(transaction) ? fail('foreign-heartbeat', 'that block has lost') : null
   }
 
-  /** What the next block would check a transaction against. */
+  /** Returns the context in which the next block would check a transaction. */
   #contextOnTip(): TransactionContext {
     const { rules, tip } = this.desk
     return nextContext(rules, tip.state!, tip.hashBytes)
@@ -92,7 +109,8 @@ export class OwnTransactions {
     const failure = (UPKEEP.has(intent.kind) ? null : this.#refusedInLine(transaction.value)) ?? this.take(transaction.value)
     if (failure !== null) return failure
     this.desk.publish('tx', 'transaction', transaction.value)
-    // Those that wait already keep their time: whoever asks for one thing after the other would put it off for ever.
+    // Only the first pending transaction starts the timer. Otherwise a steady stream of submissions
+    // would postpone resending indefinitely.
     if (isFirst) this.#resubmitAt = now + RESUBMIT_INTERVALS * this.desk.rounds.intervalMs
     const id = toHex(transactionId(transaction.value))
     if (!UPKEEP.has(intent.kind)) this.#asked.set(id, transaction.value)
@@ -100,14 +118,20 @@ export class OwnTransactions {
     return ok({ id })
   }
 
-  /** What the chain will say when its turn comes, behind the own ones that wait already: they may have spent what this one gives away. */
+  /**
+   * Checks a transaction against the state after the sender's pending transactions, which may
+   * already spend the same funds.
+   */
   #refusedInLine(transaction: Transaction): Failure | null {
     const failure = transactionRules(this.desk.rules).check(this.#walkLine(transaction.sender), transaction)
-    // Its place in the line is the mempool's business.
+    // Nonce errors are left to the mempool.
     return failure?.code.startsWith('nonce') === true ? null : failure
   }
 
-  /** One at a time: a newer one takes its place. The transaction is made when the block is, for others may come before it. */
+  /**
+   * Holds an intent for this agent's next block, replacing any earlier one. It is signed again when
+   * the block is built, because other transactions may take its nonce before then.
+   */
   #attach(intent: Composed, transaction: Transaction): Result<{ id: string }> {
     const failure = this.#refusal(transaction)
     if (failure !== null) return failure
@@ -115,7 +139,10 @@ export class OwnTransactions {
     return ok({ id: toHex(transactionId(transaction)) })
   }
 
-  /** A block of this agent is about to be made: what waits for it goes into the mempool, where the block finds it. Should the block lose, it is handed on like any other. */
+  /**
+   * Moves the attached intent into the mempool just before this agent builds a block. If that block
+   * loses, the transaction is resent like any other.
+   */
   releaseAttached(): void {
     const intent = this.#attached
     this.#attached = null
@@ -125,14 +152,18 @@ export class OwnTransactions {
 
   #compose(intent: Exclude<Intent, { kind: 'reanchor' }>): Result<Transaction> {
     const { genesis, head } = this.desk
-    // One epoch to spare, for the transaction may wait for its block.
+    // A configuration change is scheduled one epoch later than required, because the transaction
+    // may have to wait for inclusion.
     const payload = payloadOf(intent, this.#vouchedFor(), epochOf(head.height + 1, genesis.epochLength) + genesis.lookahead + 2)
     if (!payload.ok) return payload
     const { transaction, fee = 0n, payload: bytes } = payload.value
     return ok(this.#sign(transaction, fee, bytes))
   }
 
-  /** What a heartbeat names: the final block, and on a long tentative chain a block two below the head, for the final one is too old there. */
+  /**
+   * Returns the block that a heartbeat names. This is the final block, unless a long tentative
+   * chain makes it too old, in which case it is the block two below the head.
+   */
   #vouchedFor(): BlockEntry {
     const { genesis, head, tree } = this.desk
     if (head.height <= tree.final.height + heartbeatLag(genesis)) return tree.final
@@ -140,7 +171,7 @@ export class OwnTransactions {
     return (parent === undefined ? undefined : tree.get(parent.parent)) ?? tree.final
   }
 
-  /** Of this agent's next transaction as far as the chain says; null: it is not registered. */
+  /** This agent's next nonce in the state at the tip, or null if it is not registered. */
   get #nonce(): number | null {
     return this.desk.tip.state?.agent(this.desk.publicKey)?.nonce ?? null
   }
@@ -151,16 +182,20 @@ export class OwnTransactions {
     return signTransaction(desk.networkId, { kind, sender: desk.publicKey, nonce, fee, payload }, desk.signer)
   }
 
-  // ---------------------------------------------------------------------------------------------------------------- evidence
+  // -------------------------------------------------------------------------------------- Evidence
 
-  /** Two blocks by one proposer on one parent cost it its seat. Whoever sees them reports them; the chain takes the first report. */
+  /**
+   * Reports equivocation: two blocks by one proposer on the same parent, which costs the proposer
+   * its validator slot. Every node that sees both reports them, and the chain accepts the first
+   * report.
+   */
   reportBlocks(first: BlockEntry, second: BlockEntry): void {
     const { proposer } = first.header
     this.desk.event({ kind: 'evidence', height: first.height, hash: first.hash, proposer, what: 'blocks' })
     if (this.#mayAccuse(proposer)) this.#accuse(TX_EVIDENCE, evidencePayload(first, second))
   }
 
-  /** R5: two votes that contradict each other. */
+  /** Reports two conflicting votes by one validator (R5). */
   reportVotes(first: Vote, second: Vote): void {
     this.desk.event({ kind: 'evidence', height: first.height, hash: toHex(first.hash), proposer: first.voter, what: 'votes' })
     if (this.#mayAccuse(first.voter)) this.#accuse(TX_VOTE_EVIDENCE, encode(VoteEvidencePayload, { first, second }))
@@ -173,23 +208,27 @@ export class OwnTransactions {
 
   #accuse(kind: number, payload: Uint8Array): void {
     const { desk } = this
-    // One at a time: the second report against one liar would be void, and a void transaction blocks the nonces behind it.
+    // Only one report is pending at a time. A second report against the same offender would be
+    // invalid, and would block all later nonces.
     if (desk.mempool.of(desk.publicKey).some(other => other.kind === TX_EVIDENCE || other.kind === TX_VOTE_EVIDENCE)) return
     const transaction = this.#sign(kind, 0n, payload)
     if (this.take(transaction) === null) desk.publish('tx', 'transaction', transaction)
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ upkeep
+  // ---------------------------------------------------------------------------------------- Upkeep
 
-  /** Somebody new is there: hand over at once what waits. */
+  /** Makes the next `resubmit` call send immediately. Call this when a new peer connects. */
   resubmitSoon(): void {
     this.#resubmitAt = 0
   }
 
   /**
-   * Hands own waiting transactions to a peer now and then: gossip is never the only path.
-   * @param anchor one that no final block carries yet. It is everybody's business: whoever has missed it, or has reloaded since, counts votes by the old set
-   * @returns when to call again, this node's clock
+   * Periodically sends this agent's pending transactions directly to a peer, so that delivery never
+   * depends on gossip alone.
+   * @param anchor a recovery checkpoint that no final block includes yet. Every node resends it,
+   *   because a node that has missed it or reloaded since still counts votes by the old validator
+   *   set.
+   * @returns the local time at which to call again
    */
   resubmit(now: number, anchor: Transaction | null): number {
     const { desk } = this
@@ -203,8 +242,8 @@ export class OwnTransactions {
   }
 
   /**
-   * Every other time whoever made the newest final block: it may be the only one to make the next, and
-   * have been away when others were told.
+   * Picks the proposer of the latest final block on every other call. It may be the only node that
+   * can propose next, and it may have been offline when the transactions were gossiped.
    */
   #recipient(): PeerId | null {
     const { peers, publicKey, tree } = this.desk
@@ -214,9 +253,11 @@ export class OwnTransactions {
   }
 
   /**
-   * Drops what is included, and what can never be: a transaction whose turn it is and that the chain refuses would block all behind it, and a heartbeat that names a block of a
-   * branch that has lost, or one too long ago, is void whenever its turn comes.
-   * @param lost blocks that have just lost
+   * Removes transactions that are final or can never become valid:
+   * - A transaction with the sender's next nonce that the chain rejects, because it would block all
+   *   later nonces.
+   * - A heartbeat that names an orphaned or expired block, because it is invalid at any nonce.
+   * @param orphaned the blocks that have just been orphaned
    */
   prune({ state, hashBytes }: BlockEntry, lost: readonly BlockEntry[]): void {
     const { mempool, rules } = this.desk
@@ -237,25 +278,28 @@ export class OwnTransactions {
       if (code !== 'stale-heartbeat') return code === 'foreign-heartbeat'
       return this.#namesLost(transaction) || namedHeight(transaction) < context.height
     })
-    // All at once: found one by one, each would keep those behind it waiting for another block. What the final block refuses may be good on the tip: it reacts to something newer.
+    // Remove all of a sender's invalid transactions together, because finding them one at a time
+    // would cost a block each. They are checked on the tip, since a transaction that is invalid in
+    // the final state may refer to something newer.
     for (const sender of blocked) this.#walkLine(sender, id => mempool.remove(id))
     this.#signOvertaken(state!)
     this.#fillGaps()
   }
 
   /**
-   * Tries all waiting transactions of a sender on the tip, one behind the other. What is missing between them is taken for granted.
-   * @param dropped called with the id of each that is void there
-   * @returns what the next one would meet
+   * Applies a sender's pending transactions to a copy of the tip state in nonce order, skipping
+   * over nonce gaps.
+   * @param onInvalid called with the id of each transaction that is invalid there
+   * @returns the context in which the sender's next transaction would run
    */
   #walkLine(sender: Uint8Array, dropped?: (id: string) => void): TransactionContext {
     const { mempool, rules, tip } = this.desk
     const { check, apply } = transactionRules(rules)
-    // Written to, unlike the one that every check shares.
+    // This needs its own writable state, because the state of the tip context is shared.
     const context = { ...this.#contextOnTip(), state: beginBlock(tip.state!, tip.hashBytes) }
     for (const transaction of mempool.of(sender).sort((a, b) => a.nonce - b.nonce)) {
       const expected = context.state.agent(sender)?.nonce ?? transaction.nonce
-      // In a block of the tip's chain, which is not final yet.
+      // The transaction is already in a tentative block on the tip's branch.
       if (transaction.nonce < expected) continue
       if (transaction.nonce > expected) context.state.update(sender, { nonce: transaction.nonce })
       if (check(context, transaction) === null) apply(context, transaction)
@@ -265,8 +309,10 @@ export class OwnTransactions {
   }
 
   /**
-   * A node that was closed with a transaction on its way signs its next one with the same nonce, for it knows of no other. When the old one wins, the new one can never be in a block; its nonce has
-   * passed, so it is safe to sign it anew.
+   * Signs a tracked transaction again if a different transaction has taken its nonce in a final
+   * block. This happens when a node is closed with a transaction in flight and reuses the nonce
+   * after a restart. Signing again is safe, because the superseded transaction can never be
+   * included.
    */
   #signOvertaken(state: WorldState): void {
     const { desk } = this
@@ -283,7 +329,10 @@ export class OwnTransactions {
     }
   }
 
-  /** @returns id of this agent's transaction with that nonce in the final blocks that are in memory; null: in none of them */
+  /**
+   * @returns the id of this agent's transaction with that nonce, or null if no final block in
+   *   memory contains it
+   */
   #finalWith(nonce: number): string | null {
     const { publicKey, tree } = this.desk
     for (let entry: BlockEntry | undefined = tree.final; entry !== undefined; entry = tree.get(entry.parent)) {
@@ -294,8 +343,11 @@ export class OwnTransactions {
   }
 
   /**
-   * What others did has made own transactions void, and those behind them wait for their nonces. Signing them anew would put them on the chain twice should the old ones still
-   * be about somewhere; heartbeats in the places of the void ones do no harm, and one block can take them all.
+   * Fills nonce gaps with heartbeats. A gap appears when other agents' actions invalidate a pending
+   * transaction, and it blocks all later nonces.
+   *
+   * Signing the later transactions with new nonces could execute them twice, since peers may still
+   * hold the originals. Heartbeats are harmless, and one block can include them all.
    */
   #fillGaps(): void {
     const { desk } = this
@@ -310,5 +362,5 @@ export class OwnTransactions {
   }
 }
 
-/** Of the block that a heartbeat names. */
+/** Returns the height of the block that a heartbeat names. */
 const namedHeight = ({ payload }: Transaction): number => decodeChecked(HeartbeatPayload, payload).height

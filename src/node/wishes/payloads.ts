@@ -1,4 +1,7 @@
-/** What a transaction says: its kind and its payload. Number and signature are the node's business (ownTransactions.ts). */
+/**
+ * The kind and payload of a transaction. The node adds the nonce and signature (see
+ * ownTransactions.ts).
+ */
 import { compareBytes } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { encode } from '../../core/codec'
@@ -21,7 +24,7 @@ import type { Intent } from '../messages'
 
 export type Composed = Extract<Intent, { kind: 'compose' }>
 
-/** A transaction whose payload depends on nothing that only the node knows. */
+/** Encodes a payload that does not depend on the node's state. */
 export function composed<P>(transaction: number, schema: Schema<P>, payload: P): Composed {
   return { kind: 'compose', transaction, payload: encode(schema, payload) }
 }
@@ -31,8 +34,9 @@ export function transferOf(to: Uint8Array, amount: bigint, fee = 0n): Composed {
 }
 
 /**
- * @param final the block that a heartbeat vouches for
- * @param changeEpoch the epoch in which a change of configuration is to begin
+ * Encodes the payload of an intent.
+ * @param final the block that a heartbeat names
+ * @param changeEpoch the epoch in which a configuration change takes effect
  */
 export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: BlockEntry, changeEpoch: number): Result<Composed> {
   switch (intent.kind) {
@@ -60,7 +64,7 @@ export function payloadOf(intent: Exclude<Intent, { kind: 'reanchor' }>, final: 
   }
 }
 
-/** Two blocks of one proposer on one parent, in the one order that the chain takes. */
+/** Encodes equivocation evidence, with the two blocks sorted by hash as the chain requires. */
 export function evidencePayload(one: BlockEntry, other: BlockEntry): Uint8Array {
   const [first, second] = compareBytes(one.hashBytes, other.hashBytes) < 0 ? [one, other] : [other, one]
   return encode(EvidencePayload, {

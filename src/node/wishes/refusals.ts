@@ -1,4 +1,4 @@
-/** Refusals made into sentences for people. */
+/** Converts an internal failure into an API failure with a human-readable message. */
 import type { Failure as ApiFailure } from '../../bridge/api'
 import type { Failure } from '../../core/result'
 
@@ -10,7 +10,10 @@ export function apiFailure(failure: Failure): ApiFailure {
   }
 }
 
-/** Cause and action, for the refusals that people meet. */
+/**
+ * Messages for the failures that users are likely to see. Each gives the cause and, where possible,
+ * what to do.
+ */
 const SENTENCES: Record<string, string> = {
   'insufficient-balance': 'The balance is too small for this amount and fee. Send less, or make blocks to earn more.',
   'unknown-sender': 'This agent is not registered yet. Wait until its registration is in a block.',

@@ -17,7 +17,10 @@ import type { NodeCore } from '../nodeCore'
 
 /** Half of a sender's share of the mempool, which leaves room for routine transactions. */
 export const MAX_RESUBMITTED = MAX_MEMPOOL_PER_SENDER / 2
-/** The most blocks that are read from either history. */
+/**
+ * The maximum number of blocks read from either history. The constants below set the poll interval
+ * and timeout for catching up.
+ */
 const MAX_BLOCKS = 10_000
 const POLL_MS = 500
 const TIMEOUT_MS = 180_000
@@ -40,7 +43,7 @@ const UNVERIFIABLE: Failure = {
 
 export interface ResubmissionNode {
   core: NodeCore
-  /** A final block from disk or from a peer, or null if neither has it. */
+  /** Returns a final block from the store or from a peer, or null if neither has it. */
   block(hash: string, height: number): Promise<Block | null>
   submit(intent: TransactionIntent): Promise<Result<unknown>>
   now(): number
@@ -127,7 +130,7 @@ export async function resubmit(node: ResubmissionNode, discarded: DiscardedHisto
   return { ok: true, value: report }
 }
 
-/** @returns why it was not submitted, or null */
+/** @returns the reason why the transfer was not submitted, or null on success */
 async function submitTransfer(node: ResubmissionNode, { kind, fee, payload }: Entry, submitted: number): Promise<string | null> {
   const transfer = kind === TX_TRANSFER ? decode(TransferPayload, fromHex(payload)!) : null
   if (transfer?.ok !== true) return NOT_A_TRANSFER

@@ -20,7 +20,7 @@ const key = (who: number) => toHex(room.key(who))
 
 const askerIn = (who: number): Asker => ({ publicKey: room.key(who), record: room.state.agent(room.key(who)), stateAt: () => room.state })
 
-/** The transaction that the intent becomes, signed by this founder. */
+/** Returns the transaction for an intent, signed by the given founder. */
 function transactionOf(intent: TransactionIntent, who = 0): Transaction {
   const parsed = readWish(intent, askerIn(who))
   if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error(parsed.ok ? 'not composed' : parsed.message)
@@ -30,8 +30,8 @@ function transactionOf(intent: TransactionIntent, who = 0): Transaction {
 }
 const sentenceOf = (transaction: Transaction) => civicSentence(transaction, 'Ada', () => 'Bob', String)
 
-describe('intents about oneself, each other and the room', () => {
-  it('T005, T008: a profile changes what it names and keeps the rest; the chain takes it', () => {
+describe('profile, interaction, poll and dispute intents', () => {
+  it('changes only the profile fields that the intent specifies', () => {
     const away = transactionOf({ kind: 'profile', status: 'inactive', personality: 'chaotic' })
     room.say(away).mine()
     expect(room.state.agent(room.key(0))).toMatchObject({ status: 4, personality: 3, lastActivity: 1 })
@@ -41,7 +41,7 @@ describe('intents about oneself, each other and the room', () => {
     expect(sentenceOf(away)).toBe('Ada is away')
   })
 
-  it('interact, poll and answer are transitions that everybody executes', () => {
+  it('turns interact, poll and answer intents into transactions that the chain executes', () => {
     const offer = transactionOf({ kind: 'interact', to: key(1), what: 'offer', amount: '5000' })
     room.say(offer, transactionOf({ kind: 'poll', question: 'Tea?', options: ['yes', 'no'] }, 2)).mine()
     room.say(transactionOf({ kind: 'answer', option: 1 }, 3), transactionOf({ kind: 'interact', to: key(3), what: 'oppose' }, 1)).mine()
@@ -50,7 +50,7 @@ describe('intents about oneself, each other and the room', () => {
     expect(sentenceOf(transactionOf({ kind: 'poll', question: 'Tea?', options: ['a', 'b'] }))).toBe('Ada asks the room: Tea?')
   })
 
-  it('a dispute names its alliances in one order, however they were given', () => {
+  it('sorts the alliances of a dispute, whichever order they were given in', () => {
     const [first, second] = ['aa', 'bb'].map(byte => byte.repeat(32)) as [string, string]
     for (const pair of [
       { first, second },
@@ -71,7 +71,7 @@ const DRAFT: MemeDraft = { content: { format: 'text', text: 'so true' }, caption
 const TERMS = { durationBlocks: 100, supportVote: true, exclusive: false, memeBoost: 0, rewardShare: 0, breakPenalty: 50 }
 const SIGNED = toHex(encode(TransactionSchema, transactionOf({ kind: 'interact', to: key(1), what: 'support' })))
 
-/** One of each kind as a person at the console would write it. */
+/** One example of each kind, as a user would write it in the console. */
 const EXAMPLES: { [K in keyof typeof WISHES]: Extract<TransactionIntent, { kind: K }> | TransactionIntent } = {
   transfer: { kind: 'transfer', to: KEY, amount: '5000' },
   register: { kind: 'register', name: 'Ada' },
@@ -109,12 +109,12 @@ const whatComesOfIt = (wish: unknown) => {
   return read.ok ? 'taken' : read.code
 }
 
-describe('whatever somebody asks for', () => {
-  it.each(Object.entries(EXAMPLES))('%s is taken as it is written in the manual', (_, wish) => {
+describe('parseIntent', () => {
+  it.each(Object.entries(EXAMPLES))('accepts a %s intent in its documented form', (_, wish) => {
     expect(whatComesOfIt(wish)).toBe('taken')
   })
 
-  it('an unknown kind is answered with those that there are', () => {
+  it('lists the known kinds when the kind is unknown', () => {
     for (const wish of [undefined, null, 7, 'transfer', {}, { kind: 'tranfser' }, { kind: 'toString' }, { kind: ['leave'] }]) {
       const read = readWish(wish, NOBODY)
       expect(read).toMatchObject({ ok: false, code: 'bad-intent' })
@@ -122,14 +122,14 @@ describe('whatever somebody asks for', () => {
     }
   })
 
-  it('a field of another type, or none, is refused with a sentence or read as what it says; nothing is thrown', () => {
+  it('accepts or rejects a missing or mistyped field without throwing', () => {
     const others = [undefined, null, '', 'zz', -1, 1.5, Number.NaN, 2 ** 60, true, [], [null], {}, { kind: 'text' }, ID, 'x'.repeat(3000)]
     for (const wish of Object.values(EXAMPLES))
       for (const field of Object.keys(wish).filter(name => name !== 'kind'))
         for (const other of others) expect(whatComesOfIt({ ...wish, [field]: other })).toMatch(/^[a-z-]+$/)
   })
 
-  it('so is a part of a draft', () => {
+  it('rejects a meme draft with malformed layers', () => {
     const layer = { kind: 'text', x: 500, y: 500, size: 100, turn: 0, colour: 1, text: 'hm', style: 'bold' }
     const pictureOf = (layers: unknown) => ({ kind: 'meme', draft: { content: { format: 'picture', picture: { template: 1, ground: 0, layers } } } })
     expect(whatComesOfIt(pictureOf([layer]))).toBe('taken')
@@ -138,18 +138,18 @@ describe('whatever somebody asks for', () => {
       expect(whatComesOfIt(pictureOf(layers))).toBe('bad-meme')
   })
 
-  it('a producer that does not say whether it wants turns gives them up', () => {
+  it('treats a produce intent without the on field as opting out', () => {
     expect(readWish({ kind: 'produce' }, NOBODY)).toEqual(readWish({ kind: 'produce', on: false }, NOBODY))
   })
 
-  it('a key may be as somebody has pasted it', () => {
+  it('accepts a pasted key with whitespace, quotes or a 0x prefix', () => {
     const to = (key: string) => readWish({ kind: 'transfer', to: key, amount: 5 }, NOBODY)
     for (const key of [` ${KEY}\n`, `0x${KEY.toUpperCase()}`, `"${KEY}".`, `${KEY.slice(0, 30)}\n> ${KEY.slice(30)}`]) expect(to(key), key).toEqual(to(KEY))
     expect(to(KEY)).toMatchObject({ ok: true })
     expect(to(KEY.slice(1))).toMatchObject({ ok: false, code: 'bad-recipient' })
   })
 
-  it('an amount may be a number', () => {
+  it('accepts an amount given as a number', () => {
     expect(readWish({ kind: 'deposit', amount: 5000 }, NOBODY)).toEqual(readWish({ kind: 'deposit', amount: '5000' }, NOBODY))
   })
 
@@ -169,17 +169,17 @@ describe('whatever somebody asks for', () => {
     ['a guest without a key', { kind: 'invite', publicKey: 'ab', name: 'Ada' }, 'bad-recipient'],
     ['a family that is none', { kind: 'configure', family: 'yesterday' }, 'bad-config'],
     ['a parameter that is none', { kind: 'configure', family: 'vision', parameters: { backups: 'many' } }, 'bad-config']
-  ])('%s is refused by its code', (_, wish, code) => {
+  ])('rejects %s with the matching code', (_, wish, code) => {
     expect(whatComesOfIt(wish)).toBe(code)
   })
 
-  it('a light node is told at once what it cannot do, before anything else is wrong with it', () => {
+  it('rejects an intent that a light node cannot submit before checking its fields', () => {
     const light = { ...NOBODY, stateAt: null }
     expect(readWish({ kind: 'configure' }, light)).toMatchObject({ ok: false, code: 'light' })
     expect(readWish({ kind: 'meme' }, light)).toMatchObject({ ok: false, code: 'bad-meme' })
   })
 
-  it('a light node says to others all that a full one does', () => {
+  it('lets a light node submit transfers and social intents', () => {
     const light = { ...NOBODY, stateAt: null }
     const said = [
       'transfer',
@@ -196,7 +196,7 @@ describe('whatever somebody asks for', () => {
     expect(said.filter(kind => !readWish(EXAMPLES[kind], light).ok)).toEqual([])
   })
 
-  it('who is not registered yet can say what it will be', () => {
+  it('accepts a profile intent from an agent that is not registered yet', () => {
     expect(readWish({ kind: 'profile', personality: 'lawful' }, NOBODY)).toMatchObject({ ok: true, value: { transaction: TX_PROFILE } })
   })
 })

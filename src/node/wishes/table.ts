@@ -1,6 +1,7 @@
 /**
- * What people, scripts and agents can ask of the chain, in one table: for each kind its fields as they come from outside, with the sentence that refuses a bad one, and the transaction that
- * they make. Whoever asks, asks through `readWish`; what the chain itself refuses is said by refusals.ts.
+ * Defines every intent that users, scripts and agents can submit: its fields, the error message for
+ * each invalid field, and the transaction that it produces. All such requests go through
+ * `parseIntent`. Messages for rejections by the chain itself are in rejectionMessages.ts.
  */
 import type { Failure, Result, TransactionIntent } from '../../bridge/api'
 import { compareBytes } from '../../core/bytes'
@@ -59,16 +60,19 @@ import type { Field, ValuesOf } from './fields'
 import { composed, transferOf } from './payloads'
 import { apiFailure } from './refusals'
 
-/** Who asks. */
+/** The agent on whose behalf an intent is parsed. */
 export interface Asker {
   readonly publicKey: Uint8Array
-  /** Null: not registered yet. */
+  /** Null if the agent is not registered yet. */
   readonly record: AgentRecord | null
-  /** The state after the block of a height, as far as it is here. Null: a light node, which has none. */
+  /**
+   * Returns the state after the block at a height, if it is in memory. The field is null on a light
+   * node, which has no state.
+   */
   readonly stateAt: ((height: number) => WorldState | null) | null
 }
 
-/** The person whose node this is. */
+/** Returns the agent of a full node as a requester. */
 export const askerOf = (core: NodeCore): Asker => ({
   publicKey: core.publicKey,
   record: core.agent(core.publicKey),
@@ -77,13 +81,13 @@ export const askerOf = (core: NodeCore): Asker => ({
 
 type Made = Intent | Failure
 type Kind = TransactionIntent['kind']
-/** Names of a kind's fields. */
+/** The field names of one kind of intent. */
 type FieldOf<K extends Kind, T = TransactionIntent> = T extends { kind: infer U } ? (K extends U ? Exclude<keyof T, 'kind'> : never) : never
 
 interface Wish {
   readonly fields: Readonly<Record<string, Field<unknown>>>
   make(values: never, asker: Asker): Made
-  /** A light node can do it, too. */
+  /** Whether a light node can submit this intent too. */
   readonly light: boolean
 }
 
@@ -266,7 +270,11 @@ export const WISHES = {
   'break-alliance': onAlliance(TX_ALLIANCE_BREAK)
 } satisfies { readonly [K in Kind]: Wish & { fields: Readonly<Record<FieldOf<K>, Field<unknown>>> } }
 
-/** @param raw should be a `TransactionIntent`, but may be anything: it comes from a console or a page */
+/**
+ * Validates a request and converts it into an intent for the core.
+ * @param raw expected to be a `TransactionIntent`, but may be any value, because it comes from the
+ *   console or a page
+ */
 export function readWish(raw: unknown, asker: Asker): Result<Intent> {
   const given = (raw ?? {}) as Readonly<Record<string, unknown>>
   const wanted = new Map<unknown, Wish>(Object.entries(WISHES)).get(given.kind)

@@ -4,28 +4,43 @@ import { CompositeNetwork } from '../network/compositeNetwork'
 import { TabNetwork } from './tabNetwork'
 
 export interface BrowserNetworkInit {
-  /** Ed25519 seed, 32 bytes, and the public key that belongs to it: the tab network needs no more than the name. */
+  /**
+   * The 32-byte Ed25519 secret key and its public key. `TabNetwork` needs only the public key, from
+   * which the peer id is derived.
+   */
   secretKey: Uint8Array
   publicKey: Uint8Array
   networkId: string
-  /** Multiaddrs of the room's relays, `/ip4/…/tcp/…/ws` or `/dns4/…/tcp/…/wss`, with or without `/p2p/…`. */
+  /**
+   * Multiaddrs of the room's relays, `/ip4/…/tcp/…/ws` or `/dns4/…/tcp/…/wss`, with or without
+   * `/p2p/…`.
+   */
   relays: readonly string[]
-  /** What may be used. Relays carry gossip, requests and relayed links; WebRTC needs one to begin; tabs are those of this browser and origin. */
+  /**
+   * The transports that are enabled. `relay` carries gossip, requests and relayed links. `webrtc`
+   * needs a relay for signalling. `tab` connects the tabs of this browser and origin.
+   */
   transports: { webrtc: boolean; relay: boolean; tab: boolean }
-  /** STUN and TURN servers that the user chose; none by default, so that nobody outside the room hears of it. */
+  /**
+   * STUN and TURN servers chosen by the user. There are none by default, so that no third party
+   * learns about the room.
+   */
   iceServers: RTCIceServer[]
-  /** The port to the page's broker (`serveRtc`), null where the page gave none. */
+  /** The port to the page's WebRTC broker (`serveRtc`), or null if the page did not provide one. */
   rtcPort: MessagePort | null
-  /** For tests: forward data channels over the port even where they can be transferred. */
+  /**
+   * For tests: forwards data channel traffic over the port even if the channels could be
+   * transferred.
+   */
   forwardOnly: boolean
-  /** Hears why one of its ways does not open while another one does. */
+  /** Called with the cause when one transport fails to start while another one succeeds. */
   onFailure?: (reason: unknown) => void
 }
 
 /**
- * The network of a tab, not started. libp2p is evaluated only if there is a relay to use: without one the tabs of this browser are a network by
- * themselves at once. Rejects on a relay address that cannot be read, if the keys do not
- * belong together, and if nothing at all may be used.
+ * Creates a tab's network without starting it. libp2p is loaded only if there is a relay to use.
+ * Without a relay, the tabs of this browser form a network on their own.
+ * @throws if a relay address is invalid, the keys do not match, or no transport can be used
  */
 export async function createBrowserNetwork(init: BrowserNetworkInit): Promise<Network> {
   const { secretKey, networkId, relays, transports, iceServers, forwardOnly } = init

@@ -40,5 +40,8 @@ export function toStoreError(error: unknown): StoreError {
   return new StoreError('unavailable', `The browser’s storage failed (${text}). Reload the page or restart the browser.`)
 }
 
-/** Whether the browser stores nothing for this site, as opposed to failing at the moment. */
+/**
+ * Whether the error means that the browser blocks storage for this site, as opposed to a temporary
+ * failure.
+ */
 export const isDenied = (error: unknown): boolean => toStoreError(error).code === 'denied'

@@ -10,9 +10,12 @@ import { errorName, toStoreError } from './idbErrors'
 interface OpenOptions<Schema> {
   /** Creates or migrates the object stores. If it throws, the database stays as it was. */
   upgrade?: (db: IDBPDatabase<Schema>, from: number, tx: IDBPTransaction<Schema, StoreNames<Schema>[], 'versionchange'>) => void | Promise<void>
-  /** Another tab wants to delete or upgrade the database. By default the connection closes. */
+  /**
+   * Called when another tab wants to delete or upgrade the database. The default closes the
+   * connection.
+   */
   blocking?: () => void
-  /** The browser closed the connection. */
+  /** Called when the browser has closed the connection. */
   terminated?: () => void
 }
 

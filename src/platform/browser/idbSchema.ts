@@ -1,28 +1,36 @@
-/** The object stores of a node's database, and how one that an older page wrote becomes one of today's. */
+/**
+ * Defines the object stores of a node's IndexedDB database and migrates databases written by older
+ * releases.
+ */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb'
 import type { VoteRow } from '../../core/consensus/voteGuard'
 import type { StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../../node/ports'
 
-/** Raised when object stores change; `upgrade` then moves what older pages wrote. */
+/**
+ * Increment this when the object stores change, and extend `upgrade` to migrate the existing data.
+ */
 export const SCHEMA_VERSION = 2
 
 export interface Schema extends DBSchema {
-  /** identity, genesis, final, watermark, promises, writer; checked when read. */
+  /** Single values keyed by name. They are validated when read. */
   meta: { key: 'identity' | 'genesis' | 'final' | 'watermark' | 'promises' | 'writer'; value: unknown }
-  /** By hash. */
+  /** Keyed by block hash. */
   blocks: { key: string; value: StoredBlock; indexes: { height: number } }
-  /** Which blocks touch an agent or meme. */
+  /** An index from an agent or meme to the blocks that involve it. */
   subjects: { key: [string, number, string]; value: { subject: string; height: number; hash: string }; indexes: { height: number } }
-  /** By kind, height and hash: several notarised blocks at one height are lawful. */
+  /**
+   * Keyed by kind, height and hash, because the protocol allows several notarised blocks at one
+   * height.
+   */
   certificates: { key: [string, number, string]; value: StoredCertificate }
   votes: { key: number; value: VoteRow; indexes: { height: number } }
-  /** By height. */
+  /** Keyed by height. */
   snapshots: { key: number; value: StoredSnapshot }
-  /** By root. */
+  /** Keyed by chunk root. */
   chunks: { key: string; value: StoredChunk }
-  /** Roots of chunks that came before their snapshot. */
+  /** Roots of chunks that were stored before their snapshot. */
   ahead: { key: string; value: true }
-  /** By height. */
+  /** Keyed by height. */
   stateHeaders: { key: number; value: StoredStateHeader; indexes: { epoch: [number, number] } }
 }
 
@@ -44,8 +52,12 @@ export async function upgrade(db: IDBPDatabase<Schema>, from: number, tx: Upgrad
 }
 
 /**
- * Version 1 kept one snapshot as a whole, never pruned, counted no promises and knew of no subjects. Its snapshot goes: all blocks are there to start from. Its
- * blocks are found by height and hash only. Each vote that is left was a promise.
+ * Migrates a version 1 database, which stored one unchunked snapshot, never pruned, and had neither
+ * a signing record count nor a subject index.
+ *
+ * The snapshot is dropped, because the state can be rebuilt from the blocks. Existing blocks get no
+ * subjects, so they can be found only by height and hash. Each remaining vote counts as one signing
+ * record.
  */
 async function fromFirst(tx: Upgrade): Promise<void> {
   await tx.objectStore('snapshots').clear()

@@ -19,7 +19,10 @@ storeContract('IndexedDB', {
   kind: 'indexeddb'
 })
 
-/** All records of a database, as a copy of a profile would hold them. */
+/**
+ * Copies all records of a database, as a backup of the browser profile would.
+ * @returns a function that restores the copy
+ */
 async function copyOf(name: string): Promise<() => Promise<void>> {
   const db = await openDB(name)
   const stores = await Promise.all(
@@ -43,7 +46,7 @@ const freshNetwork = (): string => (++networks).toString(16).padStart(16, 'a')
 const row = (height: number): VoteRow => ({ kind: 'notarise', height, hash: 'aa', parent: 'bb' })
 
 describe('IdbStore', () => {
-  it('is one database per network and slot', async () => {
+  it('uses a separate database for each network and slot', async () => {
     const network = freshNetwork()
     const [first, second] = [await openIdbStore(network + 'ffff', 0, beside()), await openIdbStore(network + 'ffff', 1, beside())]
     await first.init(Uint8Array.of(1))
@@ -53,7 +56,7 @@ describe('IdbStore', () => {
     await Promise.all([first.close(), second.close()])
   })
 
-  it('promises of one moment share a transaction, each judged after the one before it; one that cannot be written takes no other along', async () => {
+  it('writes concurrent votes in one transaction, checks them in order, and isolates a write that fails', async () => {
     const store = await openIdbStore(freshNetwork(), 0, beside())
     await store.init(Uint8Array.of(1))
     const begun = vi.spyOn(IDBDatabase.prototype, 'transaction')
@@ -70,7 +73,7 @@ describe('IdbStore', () => {
     await store.close()
   })
 
-  it('T049, T050, T051, T078: a block goes to the disk in one transaction with all that belongs to it, and after a reload is found by height, hash, agent and meme', async () => {
+  it('commits blocks and their related rows in one transaction, and finds them by height, hash, agent and meme after a reload', async () => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, beside())
     await store.init(Uint8Array.of(1))
@@ -101,7 +104,7 @@ describe('IdbStore', () => {
     await again.close()
   })
 
-  it('says whose database it was when the browser has thrown it away (T087)', async () => {
+  it('reports which agent owned a database that the browser has deleted', async () => {
     const network = freshNetwork()
     let note: string | null = null
     const maker = {
@@ -125,7 +128,7 @@ describe('IdbStore', () => {
     await asked.close()
   })
 
-  it('takes over a database of version 1: blocks, certificates, key and promises stay; the whole snapshot gives way to a replay (T086)', async () => {
+  it('migrates a version 1 database, keeping its blocks, certificates, key and signing records and dropping its snapshot', async () => {
     const network = freshNetwork()
     const old = await openDB(databaseName(network, 0), 1, {
       upgrade(db) {
@@ -166,14 +169,14 @@ describe('IdbStore', () => {
     await store.close()
   })
 
-  it("answers 'closed' once another tab has taken the database away", async () => {
+  it('fails with \'closed\' after another tab has deleted the database', async () => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, beside())
     await deleteDB(databaseName(network, 0))
     await expect(store.castVote(row(1), [])).rejects.toMatchObject({ code: 'closed' })
   })
 
-  it("answers 'unavailable' to a database of a newer page", async () => {
+  it('fails with \'unavailable\' on a database written by a newer release', async () => {
     const network = freshNetwork()
     const newer = await openDB(databaseName(network, 0), 99)
     newer.close()
@@ -185,7 +188,7 @@ describe('IdbStore', () => {
     ['genesis', 'not bytes'],
     ['identity', { secretKey: new Uint8Array(5), name: 'x' }],
     ['watermark', 'high']
-  ] as const)("answers 'damaged' to a torn %s, and starts anew after erase", async (key, value) => {
+  ] as const)('fails with \'damaged\' on a corrupt %s entry, and works again after erase', async (key, value) => {
     const network = freshNetwork()
     const store = await openIdbStore(network, 0, beside())
     await store.init(Uint8Array.of(1))
@@ -205,7 +208,7 @@ describe('IdbStore', () => {
     await store.close()
   })
 
-  it("answers 'full' when the quota is used up, and keeps nothing of the write", async () => {
+  it('fails with \'full\' when the quota is exceeded, and rolls back the write', async () => {
     const store = await openIdbStore(freshNetwork(), 0, beside())
     await store.init(Uint8Array.of(1))
     const put = IDBObjectStore.prototype.put
@@ -227,8 +230,8 @@ const never = (): never => {
   throw new Error('must not be called')
 }
 
-describe('a page that slept (WebKit)', () => {
-  /** Every connection that is opened while `work` runs. */
+describe('IdbStore after WebKit has suspended the page', () => {
+  /** Passes `work` a live list of the connections that are opened while it runs. */
   async function connections(work: (opened: IDBDatabase[]) => Promise<void>): Promise<void> {
     const opened: IDBDatabase[] = []
     const open = indexedDB.open.bind(indexedDB)
@@ -239,7 +242,7 @@ describe('a page that slept (WebKit)', () => {
     })
     await work(opened).finally(() => spy.mockRestore())
   }
-  /** What a browser does that ends a connection by itself. */
+  /** Simulates the browser closing a connection. */
   function end(db: IDBDatabase): void {
     db.close()
     const phases = { NONE: 0, CAPTURING_PHASE: 1, AT_TARGET: 2, BUBBLING_PHASE: 3 }
@@ -247,7 +250,7 @@ describe('a page that slept (WebKit)', () => {
   }
   const GENESIS = Uint8Array.of(1, 2)
 
-  it('opens its database again at the next step, once for all that wait, and has its promises', () =>
+  it('reconnects once for all waiting operations and keeps its signing records', () =>
     connections(async opened => {
       const store = await openIdbStore('5e'.repeat(32), 0, beside())
       await store.init(GENESIS)
@@ -271,7 +274,7 @@ describe('a page that slept (WebKit)', () => {
       await store.close()
     }))
 
-  it('does not go on with an empty one: what it has promised is gone', () =>
+  it('does not recreate a deleted database, whose signing records would be missing', () =>
     connections(async opened => {
       const name = '6e'.repeat(32)
       const store = await openIdbStore(name, 0, beside())

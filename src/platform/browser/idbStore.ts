@@ -1,11 +1,12 @@
 /**
- * The browser's `NodeStore`: one IndexedDB database per network and identity slot.
+ * Implements `NodeStore` for the browser, with one IndexedDB database per network and identity
+ * slot.
  *
- * The disk is a cache that may vanish. What must never be half there is written in ONE readwrite
- * transaction with durability 'strict': a commit with its blocks, certificates, final mark,
- * watermark and pruning; a vote with the rows that allowed it (R6). Transactions of two tabs on one
- * database run one after the other, so even two tabs that share a key cannot both get a conflicting
- * vote through.
+ * The browser may evict the database at any time. Data that must be atomic is written in a single
+ * readwrite transaction with 'strict' durability. That applies to a commit (blocks, certificates,
+ * final pointer, watermark and pruning) and to a vote together with the rows that justify it (R6).
+ * IndexedDB serialises the transactions of different tabs on one database, so even two tabs that
+ * share a key cannot record conflicting votes.
  */
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
@@ -23,27 +24,33 @@ import type { Schema } from './idbSchema'
 import { answer, write } from './idbTables'
 import type { IdbTransaction } from './idbTables'
 
-/** Hex digits of the network id in a database's name: 64 bits tell networks of one origin apart. */
+/**
+ * Hex digits of the network id in a database name. 64 bits are enough to distinguish the networks
+ * of one origin.
+ */
 const NETWORK_ID_DIGITS = 16
 
-/** `quorumble/<first 16 hex digits of the network id>/<slot>`: also the name of the lock. */
+/**
+ * Returns `quorumble/<first 16 hex digits of the network id>/<slot>`, which is also the name of the
+ * slot's lock.
+ */
 export const databaseName = (networkId: string, slot: number): string => `quorumble/${networkId.slice(0, NETWORK_ID_DIGITS)}/${slot}`
 
 /**
- * Opens the database of one identity, making it when it is not there.
- * @param beside what lies outside the database and does not share its fate
- * @throws StoreError 'denied' (no storage for this site), 'full', or 'unavailable' (written by a
- * newer page, or broken)
+ * Opens the database of one identity, creating it if necessary.
+ * @param external the files that are stored outside the database and survive its loss
+ * @throws StoreError 'denied' (storage is blocked for this site), 'full', or 'unavailable' (the
+ *   database is broken or was written by a newer release)
  */
 export async function openIdbStore(networkId: string, slot: number, beside: Beside): Promise<NodeStore> {
   const medium = new IdbMedium(databaseName(networkId, slot))
-  // Chromium makes a database that it cannot read anew and empty; outside it is known that there
-  // was one.
+  // Chromium silently replaces an unreadable database with an empty one. The owner record outside
+  // the database reveals that one existed.
   const agentId = (await medium.open()) ? await beside.maker.read() : null
   return new MediumStore(medium, beside, agentId === null ? [] : [{ code: 'database-lost', agentId }])
 }
 
-/** Without the types of its rows, which are checked when they are read. */
+/** An untyped connection. Rows are validated when they are read. */
 type Database = IDBPDatabase
 
 interface AskedStep {
@@ -56,17 +63,17 @@ class IdbMedium implements Medium {
   readonly freshWriter = freshWriter
   private db: Database | null = null
   /**
-   * WebKit ends the connections of a page that slept, while the page lives on: the next step opens
-   * the database again.
+   * Set when the browser has dropped the connection, as WebKit does to a suspended page. The next
+   * step reopens the database.
    */
   private ended = false
   private reopening: Promise<void> | null = null
-  /** Of this moment; they are written at its end. */
+  /** Writes requested since the last flush. A microtask flushes them together. */
   private readonly asked: AskedStep[] = []
 
   constructor(private readonly name: string) {}
 
-  /** @returns whether the database was made by this */
+  /** @returns true if this call created the database */
   async open(): Promise<boolean> {
     const { db, isFresh } = await this.connect()
     this.db = db
@@ -80,7 +87,8 @@ class IdbMedium implements Medium {
         isFresh = from === 0
         return upgrade(upgrading, from, tx)
       },
-      // Another tab wants to erase or upgrade: let go at once, or it would wait for ever.
+      // Another tab wants to delete or upgrade the database and is blocked until this connection
+      // closes.
       blocking: () => this.letGo(),
       terminated: () => this.connectionLost(db as unknown as Database)
     })
@@ -95,8 +103,8 @@ class IdbMedium implements Medium {
   }
 
   /**
-   * An empty database knows nothing of what this node has promised. Only a start may go on with
-   * one: it has to find that there is none, and tell of it.
+   * Reconnects only if the database still exists. An empty database has none of this node's signing
+   * records, so only start-up may create one, because start-up detects and reports the loss.
    */
   private async reopen(): Promise<void> {
     const db = (await databaseExists(this.name)) ? (await this.connect()).db : null
@@ -123,8 +131,8 @@ class IdbMedium implements Medium {
   }
 
   /**
-   * Empties every object store in one step. A database too broken for that is deleted and made
-   * anew.
+   * Clears every object store in one transaction. If the database is too damaged for that, it is
+   * deleted and recreated.
    */
   async erase(): Promise<void> {
     try {
@@ -159,8 +167,9 @@ class IdbMedium implements Medium {
   }
 
   /**
-   * Steps that are asked for at the same moment, such as a node's block and its vote for it, share a transaction and with it one wait for the disk. Each sees what those before it have
-   * changed.
+   * Queues a write. Writes requested together, such as a node's block and its vote for that block,
+   * share one transaction and therefore one disk sync. Each step sees the changes of the steps
+   * before it.
    */
   write<T>(step: (tx: Transaction) => Step<T>): Promise<T> {
     return new Promise((resolve, reject) => {
@@ -176,7 +185,8 @@ class IdbMedium implements Medium {
       asked.forEach(({ resolve }, i) => resolve(results[i]))
     } catch (error) {
       if (asked.length === 1) return asked[0]!.reject(error)
-      // All of it was undone: whichever could not be written takes no other along.
+      // The whole transaction was rolled back. Retry each step separately, so that a failing step
+      // does not fail the others.
       for (const { step, resolve, reject } of asked) await this.writeTogether([step]).then(([result]) => resolve(result), reject)
     }
   }
@@ -194,8 +204,8 @@ class IdbMedium implements Medium {
   }
 
   /**
-   * All of `work` or nothing: whatever it throws aborts the transaction, and the result counts only
-   * once the transaction is complete.
+   * Runs `work` atomically. Any exception aborts the transaction, and the result is returned only
+   * after the transaction has committed.
    */
   private async transact<T>(mode: 'readonly' | 'readwrite', work: (tx: IdbTransaction) => Promise<T>): Promise<T> {
     const db = await this.connected()
@@ -206,8 +216,8 @@ class IdbMedium implements Medium {
       if (isConnectionLost(error)) this.connectionLost(db)
       throw toStoreError(error)
     }
-    // `done` says why the browser broke off (quota, for one) where the request itself only says
-    // AbortError.
+    // `tx.done` rejects with the real cause of an abort (an exceeded quota, for example), whereas
+    // the request reports only AbortError.
     const end = tx.done.then(
       () => null,
       (error: unknown) => {
@@ -232,9 +242,11 @@ class IdbMedium implements Medium {
 /** WebKit can lose a connection without a `close` event; every later use then fails like this. */
 const isConnectionLost = (error: unknown): boolean => ['InvalidStateError', 'UnknownError'].includes(errorName(error))
 
-/** What the whole origin uses: browsers do not tell it by database. */
+/**
+ * Returns the storage usage of the whole origin, because browsers do not report it per database.
+ */
 async function originUsage(): Promise<{ usedBytes: number | null; quotaBytes: number | null; persisted: boolean | null }> {
-  // Each call can be missing or refused by itself: Safari 16 has `persisted` but no `estimate`.
+  // Either call can be missing or denied on its own. Safari 16 has `persisted` but no `estimate`.
   const [estimate, persisted] = await Promise.all([orNull(() => navigator.storage.estimate()), orNull(() => navigator.storage.persisted())])
   return { usedBytes: estimate?.usage ?? null, quotaBytes: estimate?.quota ?? null, persisted }
 }

@@ -1,6 +1,6 @@
 /**
- * How the questions and changes of a store's steps become requests to IndexedDB. idbSchema.ts has
- * the object stores.
+ * Translates the store's queries and changes into IndexedDB requests. The object stores are defined
+ * in idbSchema.ts.
  */
 import type { IDBPTransaction } from 'idb'
 import type { StoredCertificate } from '../../node/ports'
@@ -8,12 +8,12 @@ import { inOrder } from '../../node/store/transaction'
 import type { Addition, Changes, Question, Removal } from '../../node/store/transaction'
 import { copied } from '../copied'
 
-/** Rows have no types here: they are checked when they are read. */
+/** An untyped transaction. Rows are validated when they are read. */
 export type IdbTransaction = IDBPTransaction<unknown, string[], 'readwrite'>
 
 const KINDS = ['finalise', 'notarise']
 
-/** All keys [`group`, height, …] with a height from `from` to `to`. */
+/** The range of all keys `[group, height, …]` with a height from `from` to `to`, inclusive. */
 const within = (group: unknown, from: number, to: number): IDBKeyRange => IDBKeyRange.bound([group, from], [group, to, []])
 
 export async function answer(tx: IdbTransaction, question: Question): Promise<unknown[]> {
@@ -31,7 +31,7 @@ export async function answer(tx: IdbTransaction, question: Question): Promise<un
   }
   const heights = of === undefined ? IDBKeyRange.bound(from, to) : within(of, from, to)
   const source = range === 'blocks' || range === 'votes' ? store.index('height') : of === undefined ? store : store.index('epoch')
-  // Votes of one height lie in the order in which they were cast.
+  // Votes at the same height are stored in the order in which they were cast.
   return newestFirst ? newest(source.openCursor(heights, 'prev'), limit) : (await source.getAll(heights, limit)).sort(inOrder)
 }
 
@@ -46,7 +46,10 @@ async function newest(opened: Promise<Cursor | null>, limit = Infinity): Promise
   return rows
 }
 
-/** Nothing is waited for one by one: a transaction keeps the order of its requests. */
+/**
+ * Applies the removals and then the additions. Requests are not awaited one by one, because a
+ * transaction executes them in order.
+ */
 export async function write(tx: IdbTransaction, { removals, additions }: Changes): Promise<void> {
   await Promise.all(removals.map(removal => ('row' in removal ? remove(tx, removal) : drop(tx, removal))))
   await Promise.all(additions.map(addition => add(tx, addition)))
@@ -73,7 +76,7 @@ async function drop(tx: IdbTransaction, { table, from, to }: Exclude<Removal, { 
   if (table === 'certificates') return Promise.all(KINDS.map(kind => tx.objectStore(table).delete(within(kind, from, to))))
   const heights = IDBKeyRange.bound(from, to)
   if (table === 'snapshots') return tx.objectStore(table).delete(heights)
-  // What blocks touch lies in an object store of its own.
+  // Removing blocks also removes their rows from the 'subjects' object store.
   return Promise.all(
     (table === 'blocks' ? [table, 'subjects'] : [table]).map(async name => {
       const store = tx.objectStore(name)

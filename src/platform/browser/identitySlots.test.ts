@@ -59,7 +59,7 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
     expect((await take()).slot).toBe(2)
   })
 
-  it('gives a slot that was let go to the next tab', async () => {
+  it('gives a released slot to the next tab', async () => {
     await take()
     const second = await take()
     await take()
@@ -67,19 +67,19 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
     expect((await take()).slot).toBe(1)
   })
 
-  it('gives tabs that open at once a slot each', async () => {
+  it('gives different slots to tabs that open concurrently', async () => {
     const held = await Promise.all([take(), take(), take(), take()])
     expect(new Set(held.map(({ slot }) => slot)).size).toBe(4)
   })
 
-  it('gives tabs that are reloaded together back what each of them had', async () => {
+  it('returns each tab its previous slot when several tabs reload together', async () => {
     const names = (await Promise.all([take(), take(), take()])).map(({ name }) => name)
     await Promise.all([...open].map(release))
     const again = await Promise.all(names.toReversed().map(name => take(undefined, name)))
     expect(again.map(({ name }) => name)).toEqual(names.toReversed())
   })
 
-  it('gives another one where that is taken, or of another network', async () => {
+  it('assigns another slot if the previous one is taken or belongs to another network', async () => {
     const { name } = await take()
     expect((await take(undefined, name)).slot).toBe(1)
     network = network.replace('c', 'e')
@@ -93,22 +93,22 @@ describe.each(['lock', 'lease'] as const)('identity slots held by %s', by => {
   })
 })
 
-describe('a tab that was killed a moment ago', () => {
-  it('gives its identity back: a lease whose holder is gone is taken over', async () => {
+describe('the slot of a killed or frozen tab', () => {
+  it('is taken over when the holder of its lease is gone', async () => {
     vi.stubGlobal('navigator', {})
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of a dead tab' }))
     expect((await take()).slot).toBe(0)
     expect((await take()).slot).toBe(1)
   })
 
-  it('gives its identity to one tab only, however many ask', async () => {
+  it('goes to only one of several competing tabs', async () => {
     vi.stubGlobal('navigator', {})
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of a dead tab' }))
     const slots = (await Promise.all([take(), take(), take()])).map(({ slot }) => slot)
     expect(slots.sort()).toEqual([0, 1, 2])
   })
 
-  it('gives its identity back as soon as the browser has freed its lock', async () => {
+  it('is taken over as soon as the browser has freed its lock', async () => {
     const locks = new Locks()
     vi.stubGlobal('navigator', { locks })
     locks.held.add(databaseName(network, 0))
@@ -119,13 +119,13 @@ describe('a tab that was killed a moment ago', () => {
     expect(locks.attempts).toBe(3)
   })
 
-  it('is told when it was only frozen and another tab has its identity now', async () => {
+  it('is reported as lost to a frozen tab whose lease another tab has taken', async () => {
     vi.stubGlobal('navigator', {})
     const lost = new Promise<void>(resolve => void take(resolve))
     await vi.waitFor(() => expect(open).toHaveLength(1))
     await withOriginDatabase(db => db.put('leases', { name: databaseName(network, 0), token: 'of another tab' }))
     await lost
-    // Letting go of what is no longer ours must not take it from the other.
+    // Releasing a lost lease must not take it from its new holder.
     await release(open[0])
     expect((await withOriginDatabase(db => db.get('leases', databaseName(network, 0))))?.token).toBe('of another tab')
   })
@@ -170,16 +170,16 @@ describe.each(['lock', 'lease'] as const)('a busy or frozen tab that holds a %s 
     expect(onWaiting).toHaveBeenCalledOnce()
   })
 
-  it('fails the start of its successor instead of making it another agent', async () => {
+  it('makes its successor fail to start rather than become another agent', async () => {
     const { name } = await take()
     await expect(fastForward(() => take(undefined, name))).rejects.toThrow('holds this agent and does not respond')
   })
 })
 
-describe('a browser that refuses a feature', () => {
+describe('a browser that blocks a feature', () => {
   const refuse = () => Promise.reject(new DOMException('refused', 'SecurityError'))
 
-  it('uses leases when Web Locks are refused', async () => {
+  it('uses leases when Web Locks are blocked', async () => {
     vi.stubGlobal('navigator', { locks: { query: refuse, request: refuse } })
     expect(await take()).toMatchObject({ slot: 0, by: 'lease' })
   })

@@ -14,21 +14,30 @@ import { SlotLease } from './slotLease'
 import { SlotPresence } from './slotPresence'
 import { hasWebLocks, tryLock } from './webLocks'
 
-/** Tabs of one browser that are agents of one room: more than three times as many as were tried at once. */
+/**
+ * Identity slots per browser and room: this is more than three times the number of tabs that have
+ * been tested together.
+ */
 const MAX_SLOTS = 64
 
-/** Unanswered probes before a slot is skipped: a killed tab's slot is free within a second. */
+/** Unanswered probes before a slot is skipped. A killed tab's slot becomes free within a second. */
 const PROBES = 8
 
-/** The same for the slot that this tab had before, about 30 s: skipping it changes the identity. */
+/**
+ * Unanswered probes before the tab gives up on its previous slot (about 30 s). The wait is longer
+ * because another slot would mean another identity.
+ */
 const OWN_SLOT_PROBES = 100
 
-/** The identity that this tab holds. */
+/** The identity slot that this tab holds. */
 export interface HeldSlot {
   slot: number
-  /** How it is held; 'lease' on insecure origins. */
+  /** How the slot is held. Insecure origins use 'lease'. */
   by: 'lock' | 'lease'
-  /** What it is called among all networks: the tab that asks for it again gets it back, if it is free. */
+  /**
+   * The slot's name, unique across networks. A tab that passes it as `own` gets the slot back if it
+   * is free.
+   */
   name: string
   release(): Promise<void>
 }
@@ -36,17 +45,20 @@ export interface HeldSlot {
 export interface SlotRequest {
   /** The name of the slot that this tab had before a reload. It is tried first. */
   own?: string | null
-  /** The lease no longer names this tab, so the node must stop. Never called with Web Locks. */
+  /**
+   * Called when the lease no longer names this tab, so the node must stop. Never called with Web
+   * Locks.
+   */
   onLost?: () => void
-  /** The `own` slot has been held by a silent tab for a while, and the wait continues. */
+  /** Called when an unresponsive tab has held the `own` slot for a while and the wait continues. */
   onWaiting?: () => void
 }
 
 /**
  * Takes this tab's previous slot, or else the lowest free one. If a running tab holds the previous
  * slot, this tab is a duplicate of it and becomes another agent.
- * @throws StoreError 'unavailable' if all slots are held or a silent tab keeps the previous one;
- * any other code if a lease cannot be stored
+ * @throws StoreError 'unavailable' if all slots are held or an unresponsive tab holds the previous
+ *   one, or any other code if a lease cannot be stored
  */
 export async function takeSlot(networkId: string, { own, onLost, onWaiting }: SlotRequest = {}): Promise<HeldSlot> {
   const names = Array.from({ length: MAX_SLOTS }, (_, slot) => databaseName(networkId, slot))

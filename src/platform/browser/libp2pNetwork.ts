@@ -4,21 +4,25 @@ import type { Libp2pNetworkInit } from '../libp2p/libp2pNetwork'
 import { installRtcFacade } from './rtcFacade'
 
 export interface BrowserLibp2pInit {
-  /** Ed25519 seed, 32 bytes. */
+  /** The 32-byte Ed25519 secret key. */
   secretKey: Uint8Array
   networkId: string
   relays: readonly string[]
-  /** STUN and TURN servers that the user chose; none by default, so that nobody outside the room hears of it. */
+  /**
+   * STUN and TURN servers chosen by the user. There are none by default, so that no third party
+   * learns about the room.
+   */
   iceServers: RTCIceServer[]
-  /** The port to the page's broker (`serveRtc`), or null to stay with relayed links. */
+  /** The port to the page's WebRTC broker (`serveRtc`), or null to use relayed links only. */
   rtcPort: MessagePort | null
-  /** Forward buffers over the port even where channels can be transferred. */
+  /** Forwards data channel traffic over the port even if the channels could be transferred. */
   forwardOnly: boolean
 }
 
 /**
- * libp2p in this worker. The facade comes first, because
- * `@libp2p/webrtc` looks for RTCPeerConnection when it is loaded. Rejects on a relay address that cannot be read.
+ * Creates the libp2p network in this worker. The WebRTC facade is installed first, because
+ * `@libp2p/webrtc` reads the global RTCPeerConnection when it is loaded.
+ * @throws if a relay address is invalid
  */
 export async function createLibp2pNetwork(init: BrowserLibp2pInit): Promise<Network> {
   const facade = init.rtcPort && (await installRtcFacade(init.rtcPort, { transfer: !init.forwardOnly }))

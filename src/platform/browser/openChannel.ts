@@ -1,4 +1,7 @@
-/** @returns null where BroadcastChannel is missing or refused, as in Firefox with cookies blocked */
+/**
+ * Opens a BroadcastChannel.
+ * @returns null if the API is missing or blocked, as in Firefox with cookies disabled
+ */
 export function openChannel(name: string): BroadcastChannel | null {
   try {
     return new BroadcastChannel(name)

@@ -1,7 +1,7 @@
 /** Access to the origin private file system (OPFS) that hides the differences between engines. */
 import { errorName, toStoreError } from './idbErrors'
 
-/** Only in worker scopes, so the DOM types do not have it. */
+/** Declared here because the API exists only in workers and is missing from the DOM types. */
 export interface SyncAccessHandle {
   getSize(): number
   read(bytes: Uint8Array, options: { at: number }): number
@@ -35,7 +35,10 @@ export async function opfsRoot(): Promise<FileSystemDirectoryHandle | null> {
   }
 }
 
-/** Whether opening or removing a file failed because it is open elsewhere. Safari has its own name. */
+/**
+ * Whether opening or removing a file failed because it is open elsewhere. Safari reports this as
+ * InvalidStateError.
+ */
 export const isLocked = (error: unknown): boolean => ['NoModificationAllowedError', 'InvalidStateError'].includes(errorName(error))
 
 /** Repeats `operation` for about two seconds while its file is locked. */

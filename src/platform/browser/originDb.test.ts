@@ -6,13 +6,13 @@ import { forgetOriginGenesis, founderIsKept, KNOWN_NETWORKS, knownNetworks, last
 beforeEach(() => deleteDB('quorumble'))
 
 describe('originGenesis', () => {
-  it('is one for two tabs that open at once, and for ever', async () => {
+  it('returns the same genesis to concurrent tabs and to later ones', async () => {
     const [a, b] = await Promise.all([originGenesis(() => Uint8Array.of(1)), originGenesis(() => Uint8Array.of(2))])
     expect(a).toEqual(b)
     expect(await originGenesis(() => Uint8Array.of(3))).toEqual(a)
   })
 
-  it('asks for no genesis when there is one', async () => {
+  it('does not call create when a genesis is stored', async () => {
     await originGenesis(() => Uint8Array.of(1))
     let asked = 0
     await originGenesis(() => {
@@ -22,7 +22,7 @@ describe('originGenesis', () => {
     expect(asked).toBe(0)
   })
 
-  it('keeps its founder, and no other, until an identity slot has it', async () => {
+  it('stores the founder of the winning genesis until an identity slot adopts it', async () => {
     const identity = (byte: number) => ({ secretKey: new Uint8Array(32).fill(byte), name: `tab ${byte}` })
     const [genesis] = await Promise.all([1, 2].map(tab => originGenesis(() => Uint8Array.of(tab), identity(tab))))
     expect(await waitingFounder()).toEqual(identity(genesis![0]!))
@@ -30,20 +30,20 @@ describe('originGenesis', () => {
     expect(await waitingFounder()).toBeNull()
   })
 
-  it('is made anew after it was forgotten', async () => {
+  it('creates a new genesis after the old one was forgotten', async () => {
     await originGenesis(() => Uint8Array.of(1))
     await forgetOriginGenesis()
     expect(await originGenesis(() => Uint8Array.of(2))).toEqual(Uint8Array.of(2))
   })
 })
 
-describe('known networks', () => {
-  it('are none in a new browser', async () => {
+describe('the list of known networks', () => {
+  it('is empty in a new browser', async () => {
     expect(await lastNetwork()).toBeNull()
     expect(await knownNetworks()).toEqual([])
   })
 
-  it('remembers the last, and each once', async () => {
+  it('remembers the last network and lists each network once', async () => {
     await rememberNetwork('aa', Uint8Array.of(1), 1)
     await rememberNetwork('bb', Uint8Array.of(2), 2)
     await rememberNetwork('aa', Uint8Array.of(1), 3)
@@ -51,7 +51,7 @@ describe('known networks', () => {
     expect((await knownNetworks()).map(network => network.networkId)).toEqual(['aa', 'bb'])
   })
 
-  it('forgets the oldest beyond KNOWN_NETWORKS (S10)', async () => {
+  it('evicts the oldest networks beyond MAX_KNOWN_NETWORKS (S10)', async () => {
     for (let i = 0; i < KNOWN_NETWORKS + 2; i++) await rememberNetwork(i.toString(16), Uint8Array.of(i), i)
     const known = await knownNetworks()
     expect(known).toHaveLength(KNOWN_NETWORKS)

@@ -16,7 +16,7 @@ describe('plots in a browser', () => {
     ['an insecure origin', undefined],
     ['a private window of Firefox', { getDirectory: rejectWith('SecurityError') }],
     ['a private window of Safari', { getDirectory: rejectWith('UnknownError') }]
-  ])('are kept in IndexedDB in %s, without indexedDB.databases()', async (_, storage) => {
+  ])('are stored in IndexedDB in %s, without indexedDB.databases()', async (_, storage) => {
     vi.stubGlobal('navigator', { storage })
     vi.spyOn(indexedDB, 'databases').mockRejectedValue(new TypeError('not a function'))
     expect([await hasPlots(owner), await hasPlots(owner)]).toEqual([false, false])
@@ -29,7 +29,7 @@ describe('plots in a browser', () => {
     expect(await hasPlots(owner)).toBe(false)
   })
 
-  it('are absent, and refused with the cause, where nothing can be stored', async () => {
+  it('are reported as absent, and fail to open with the cause, when storage is blocked', async () => {
     vi.stubGlobal('navigator', {})
     vi.stubGlobal('indexedDB', undefined)
     expect(await hasPlots(owner)).toBe(false)

@@ -1,4 +1,7 @@
-/** An agent's plots: files in OPFS, or blocks in IndexedDB where the browser offers no OPFS. */
+/**
+ * Stores an agent's plots as files in OPFS, or as fixed-size blocks in IndexedDB if the browser has
+ * no OPFS.
+ */
 import { deleteDB } from 'idb'
 import type { IDBPDatabase } from 'idb'
 import { ALIGNED_BYTES, folderName, PlotError } from '../../node/plots/plotDisk'
@@ -28,12 +31,15 @@ async function orPlotError<T>(work: () => T | Promise<T>): Promise<T> {
   }
 }
 
-/** For opening and removing files. On an open handle, Safari's name for "locked" means "closed". */
+/**
+ * Reports a locked file as 'plot-busy'. Use this only when opening or removing a file, because on
+ * an open handle Safari's error name for "locked" means "closed".
+ */
 function rethrowLocked(error: unknown): never {
   throw isLocked(error) ? new PlotError('plot-busy', BUSY) : error
 }
 
-/** Whether this agent has plots here, without making a place for them. */
+/** Checks whether this agent has plots in this browser, without creating a folder or database. */
 export async function hasPlots(owner: Uint8Array): Promise<boolean> {
   const name = folderName(owner)
   try {
@@ -64,7 +70,10 @@ export function openPlotFolder(owner: Uint8Array): Promise<PlotFolder> {
   })
 }
 
-/** A browser's estimate may be many times what it gives in the end. */
+/**
+ * Reports unlimited free space, because a browser's quota estimate can be many times what it really
+ * grants.
+ */
 const untold = async (): Promise<number> => Infinity
 
 class PrivateFolder implements PlotFolder {
@@ -107,7 +116,7 @@ function privateDisk(handle: SyncAccessHandle): PlotDisk {
   }
 }
 
-// --------------------------------------------------------------------------------------------------------------- blocks
+// ------------------------------------------------------------------------------ IndexedDB fallback
 
 const BLOCKS = 'blocks'
 type Block = Uint8Array<ArrayBuffer>
@@ -125,7 +134,7 @@ async function openBlocks(owner: Uint8Array): Promise<PlotFolder> {
 
 const blocksOf = (name: string, from = 0, to = Infinity): IDBKeyRange => IDBKeyRange.bound([name, from], [name, to])
 
-/** All blocks but the last one are full. */
+/** A plot file stored as blocks of `ALIGNED_BYTES`. Only the last block can be shorter. */
 function blockDisk(db: IDBPDatabase, name: string): PlotDisk {
   const read = async (at: number, length: number): Promise<Uint8Array> => {
     const first = Math.floor(at / ALIGNED_BYTES)

@@ -53,7 +53,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-describe('the mark of a key', () => {
+describe('a key’s watermark file', () => {
   it('can be opened twice by a node that imports its own key', async () => {
     const [first, second] = [await open(), await open()]
     expect(await second?.read()).toMatchObject({ height: 0 })
@@ -63,7 +63,7 @@ describe('the mark of a key', () => {
     expect(files.held.size).toBe(0)
   })
 
-  it.each(['NoModificationAllowedError', 'InvalidStateError'])('waits for a closing tab and names one that stays, given %s', async name => {
+  it.each(['NoModificationAllowedError', 'InvalidStateError'])('waits for a closing tab and reports a tab that keeps the file locked, given %s', async name => {
     files.lockedError = name
     files.held.add('mark')
     const patient = open()
@@ -113,7 +113,7 @@ describe('the mark of a key', () => {
   })
 })
 
-it('writes the note about a database without createWritable', async () => {
+it('writes a database’s owner record without createWritable', async () => {
   const note = noteInPrivateFile('note', ({ name }) => name)
   await note.write({ ...identity, name: 'abcdef012345' })
   await note.write(identity)

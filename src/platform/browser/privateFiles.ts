@@ -1,6 +1,8 @@
 /**
- * What is kept outside a node's database, in the origin private file system: each key's mark (R6), and who made the database. Chromium was seen to drop a whole
- * database after a kill; these files do not share its fate. Insecure origins and some private windows have no such files.
+ * Stores each key's signing watermark (R6) and each database's owner record outside the database,
+ * in the origin private file system (OPFS). Chromium has been seen to drop a whole database after
+ * being killed, and these files survive that. Insecure origins and some private windows have no
+ * OPFS.
  */
 import { StoreError } from '../../node/ports'
 import type { Identity } from '../../node/ports'
@@ -12,16 +14,20 @@ import { isLocked, openAccessHandle, opfsRoot, writeAll } from './opfs'
 import type { SyncAccessHandle } from './opfs'
 import { hasWebLocks } from './webLocks'
 
-/** How long a note may be; an agent id has 40 digits. */
+/** Maximum length of an owner record. An agent id has 40 hex digits. */
 const MAX_NOTE = 64
 
-/** More than the file of a mark ever has: to ask for its size takes as long as to read it. */
+/**
+ * Size of the read buffer, which exceeds any watermark file. Querying the file size first would
+ * take as long as the read itself.
+ */
 const MARK_FILE_BYTES = 1024
 
 /**
- * A node votes without a mark only where the browser cannot keep one. A mark that is locked, out of
- * space or unreadable is an error, because ignoring it would skip the double-vote protection.
- * @param nameOf the mark's file: one for each key in each network
+ * Returns a function that opens a key's watermark. A node votes without a watermark only if the
+ * browser cannot store one. A watermark that is locked, out of space or unreadable is an error,
+ * because ignoring it would skip the double-vote protection.
+ * @param nameOf returns the file name, which must be unique for each key and network
  */
 export function marksInPrivateFiles(nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenMark {
   return async (genesis, identity, writer) => {
@@ -38,7 +44,7 @@ export function marksInPrivateFiles(nameOf: (genesis: Uint8Array, identity: Iden
   }
 }
 
-/** A file whose size cannot be read may hold a mark. */
+/** A file whose size cannot be read counts as non-empty, because it may hold a watermark. */
 const hasContent = async (file: FileSystemFileHandle | undefined): Promise<boolean> =>
   file !== undefined &&
   file.getFile().then(
@@ -50,12 +56,15 @@ const markError = (error: unknown): StoreError =>
   isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close it, so that this one may vote.') : toStoreError(error)
 
 /**
- * Mark files that are open in this worker. Firefox and Safari allow one handle per file, and
- * importing the node's own key opens its mark a second time.
+ * Watermark files that are open in this worker. Firefox and Safari allow one handle per file, and
+ * importing the node's own key opens its watermark a second time.
  */
 const openFiles = new Map<string, MarkFile>()
 
-/** The handle stays open, because opening costs more than writing. */
+/**
+ * A reference-counted watermark file. The handle stays open, because opening costs more than
+ * writing.
+ */
 class MarkFile implements MarkMedium {
   #handle: Promise<SyncAccessHandle> | null = null
   #users = 0
@@ -126,7 +135,10 @@ function readMark(handle: SyncAccessHandle): Uint8Array {
   return bytes.subarray(0, handle.read(bytes, { at: 0 }))
 }
 
-/** @param name the note's file: one for each database */
+/**
+ * Returns a best-effort record of which agent owns a database.
+ * @param name the file name, which must be unique for each database
+ */
 export function noteInPrivateFile(name: string, agentIdOf: (identity: Identity) => string): MakersNote {
   return {
     read: () =>

@@ -1,11 +1,17 @@
 import type { ChannelDescription, ChannelName, ConnectionMethod, ConnectionName, ConnectionStates, ToPage, ToWorker } from './rtcProtocol'
 
-/** Peer connections that the page keeps alive at once; the worker stays below it with MAX_LINKS and its dials under way. */
+/**
+ * Maximum number of open peer connections in the page. The worker stays below it, because it holds
+ * at most `MAX_LINKS` links plus its pending dials.
+ */
 const MAX_OPEN_CONNECTIONS = 64
-/** Forwarded bytes in a channel's own buffer above which the worker hears no 'drained': its buffer fills, and libp2p waits. */
+/**
+ * While a forwarded channel buffers more than this, the page withholds 'drained'. The worker's
+ * buffer then fills, which applies backpressure to libp2p.
+ */
 const MAX_CHANNEL_BUFFER_BYTES = 1024 * 1024
 
-/** The events of a connection that change one of its states. */
+/** Maps each connection event to the state that it changes. */
 const STATE_EVENTS: Record<string, keyof ConnectionStates> = {
   connectionstatechange: 'connectionState',
   iceconnectionstatechange: 'iceConnectionState',
@@ -14,10 +20,14 @@ const STATE_EVENTS: Record<string, keyof ConnectionStates> = {
 }
 
 /**
- * The page's half of the rtc bridge (ARCHITECTURE "Where WebRTC lives"): performs what the worker's facade asks on real peer connections.
- * Each data channel is transferred to the worker in the same turn that creates it, later it could not be; from then on the page has no
- * part in its traffic, and a blocked page delays nobody. Where channels cannot be transferred their data goes over the port.
- * Returns a function that closes all connections and the port.
+ * Runs the page's half of the WebRTC bridge (see docs/ARCHITECTURE.md), which executes the calls of
+ * the worker's facade on real peer connections.
+ *
+ * Each data channel is transferred to the worker in the task that creates it, because browsers do
+ * not allow a later transfer. The channel's traffic then bypasses the page, so a blocked main
+ * thread does not delay it. If the browser cannot transfer channels, their data is forwarded over
+ * the port.
+ * @returns a function that closes all connections and the port
  */
 export function serveRtc(port: MessagePort): () => void {
   const broker = new RtcBroker(port)
@@ -31,7 +41,7 @@ export function serveRtc(port: MessagePort): () => void {
 class RtcBroker {
   readonly #port: MessagePort
   readonly #connections = new Map<ConnectionName, RTCPeerConnection>()
-  /** Channels whose data is forwarded. */
+  /** Channels whose data is forwarded over the port. */
   readonly #forwarded = new Map<ChannelName, RTCDataChannel>()
   #transfer = false
   #incoming = 0
@@ -86,7 +96,7 @@ class RtcBroker {
     })
   }
 
-  /** The worker learns of a connection that could not be made as of one that failed at once. */
+  /** Reports a connection that could not be created as one that failed immediately. */
   #lost(name: ConnectionName): void {
     const states: ConnectionStates = { connectionState: 'failed', iceConnectionState: 'failed', iceGatheringState: 'complete', signalingState: 'closed' }
     this.#post({ op: 'states', connection: name, states, event: 'connectionState' })
@@ -115,7 +125,7 @@ class RtcBroker {
     }
   }
 
-  /** Gives a channel away, or starts to forward it. */
+  /** Transfers a channel to the worker or, if that is not possible, starts forwarding its data. */
   #hand(real: RTCDataChannel, name: ChannelName, tell: (description: ChannelDescription) => ToWorker): void {
     const description = { channel: name, label: real.label, id: real.id, protocol: real.protocol, readyState: real.readyState }
     if (this.#transfer) {
@@ -123,7 +133,7 @@ class RtcBroker {
         this.#port.postMessage(tell({ ...description, real }), [real])
         return
       } catch {
-        // This browser knows no transfer of channels: forward this one and all that follow.
+        // This browser cannot transfer channels. Forward this channel and all later ones.
         this.#transfer = false
       }
     }

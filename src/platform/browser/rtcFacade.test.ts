@@ -3,8 +3,11 @@ import { installRtcFacade, MAX_PEER_CONNECTIONS, PeerConnectionLimitError } from
 import type { RtcFacade } from './rtcFacade'
 import type { ToPage, ToWorker } from './rtcProtocol'
 
-/** The worker's half against a page that does what the test says. Both halves on real connections: e2e/network.spec.ts. */
-describe('the rtc facade', () => {
+/**
+ * Tests the worker's half of the WebRTC bridge against a scripted page. e2e/network.spec.ts tests
+ * both halves on real connections.
+ */
+describe('the WebRTC facade', () => {
   let page: MessagePort
   let heard: ToPage[]
   let facade: RtcFacade | null
@@ -31,19 +34,19 @@ describe('the rtc facade', () => {
     expect(globalThis.RTCPeerConnection as unknown).toBe(before)
   })
 
-  it('forwards where the worker knows no data channels, and says so', () => {
+  it('asks the page to forward data when the worker has no RTCDataChannel', () => {
     expect(heardOf('hello')).toEqual([{ op: 'hello', transfer: false }])
     expect(facade!.dataPath()).toBe('forwarded')
   })
 
-  it('installs nothing where the page has no WebRTC', async () => {
+  it('installs no globals when the page has no WebRTC', async () => {
     facade!.uninstall()
     await install(false)
     expect(facade!.dataPath()).toBe('none')
     expect(globalThis.RTCPeerConnection as unknown).toBe(before)
   })
 
-  it('passes a call on and answers with what the page found, or with its error', async () => {
+  it('forwards a call to the page and returns its result or error', async () => {
     const connection = new RTCPeerConnection({ iceServers: [] })
     const offer = connection.createOffer()
     await vi.waitFor(() => expect(heardOf('call')).toHaveLength(1))
@@ -55,7 +58,7 @@ describe('the rtc facade', () => {
     await expect(failing).rejects.toMatchObject({ name: 'InvalidAccessError', message: 'bad sdp' })
   })
 
-  it('has a channel at once, opens it when the page has one, and holds back as the page drains', async () => {
+  it('creates a channel synchronously, opens it when the page attaches one, and tracks the buffered amount', async () => {
     const channel = new RTCPeerConnection().createDataChannel('')
     expect(channel.readyState).toBe('connecting')
     expect(() => channel.send(new ArrayBuffer(1))).toThrow(expect.objectContaining({ name: 'InvalidStateError' }))
@@ -106,7 +109,7 @@ describe('the rtc facade', () => {
     expect(heardOf('closeChannel')).toEqual([])
   })
 
-  it('stops with a typed error before Chrome would; connections that were closed do not count', () => {
+  it('throws a typed error at the connection limit and does not count closed connections', () => {
     for (let made = 0; made < 5 * MAX_PEER_CONNECTIONS; made++) new RTCPeerConnection().close()
     const open = Array.from({ length: MAX_PEER_CONNECTIONS }, () => new RTCPeerConnection())
     expect(facade!.peerConnectionsMade()).toBe(6 * MAX_PEER_CONNECTIONS)

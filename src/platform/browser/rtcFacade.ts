@@ -1,21 +1,33 @@
 import { concat } from '../../core/bytes'
 import type { ChannelDescription, ChannelName, ConnectionMethod, ConnectionName, ConnectionStates, ToPage, ToWorker } from './rtcProtocol'
 
-/** Peer connections open at once: Chrome has 500 for all tabs of a process, and counts one that was closed until its memory is cleared. */
+/**
+ * Maximum number of open peer connections. Chrome allows 500 for all tabs of a process, and a
+ * closed connection counts until it is garbage collected.
+ */
 export const MAX_PEER_CONNECTIONS = 200
-/** Bytes of one forwarded channel that wait for the page; as in a real channel, `send` throws above it. */
+/**
+ * Maximum number of bytes that a forwarded channel buffers for the page. Above it, `send` throws,
+ * as it does on a real channel.
+ */
 const MAX_FORWARD_BUFFER_BYTES = 16 * 1024 * 1024
 /**
- * A real channel tells that there is room again once it holds no more than this. libp2p asks to be told at zero, which is an event after nearly every message; but it
- * stops writing only at twice this.
+ * Lower bound for a real channel's `bufferedAmountLowThreshold`. libp2p asks for zero, which would
+ * fire an event after nearly every message, although it only stops writing at twice this value.
  */
 const ROOM_AGAIN_BYTES = 1024 * 1024
-/** Longest message that is made of several: as long as libp2p's own may be, for peers that take no longer ones. */
+/**
+ * Maximum size of a coalesced message. It equals libp2p's own message limit, because some peers
+ * accept nothing larger.
+ */
 const MAX_JOINED_BYTES = 16 * 1024
-/** The page answers at once unless its main thread is blocked for very long; without an answer there is no WebRTC. */
+/**
+ * How long to wait for the page's reply to 'hello' before running without WebRTC. The page replies
+ * immediately unless its main thread is blocked.
+ */
 const HELLO_TIMEOUT_MS = 5_000
 
-/** This tab has as many peer connections as it may. */
+/** Thrown when this tab has reached `MAX_PEER_CONNECTIONS`. */
 export class PeerConnectionLimitError extends Error {
   override readonly name = 'PeerConnectionLimitError'
   constructor() {
@@ -24,20 +36,25 @@ export class PeerConnectionLimitError extends Error {
 }
 
 export interface RtcFacade {
-  /** How data reaches the worker: its own channels, buffers over the port, or not at all. */
+  /**
+   * How data reaches the worker: over transferred channels, forwarded over the port, or not at all.
+   */
   dataPath(): 'transferred' | 'forwarded' | 'none'
   peerConnectionsMade(): number
-  /** Puts the globals back as they were and closes the port. */
+  /** Restores the original globals and closes the port. */
   uninstall(): void
 }
 
 /**
- * The worker's half of the rtc bridge. Installs RTCPeerConnection, RTCSessionDescription and RTCIceCandidate as globals of this worker, made of
- * messages to the page (rtcBroker.ts). Must be installed before `@libp2p/webrtc` is imported: that reads the globals when it is loaded.
- * `transfer: false` forwards buffers even where channels could be transferred.
+ * Installs the worker's half of the WebRTC bridge. It defines RTCPeerConnection,
+ * RTCSessionDescription and RTCIceCandidate as globals that are backed by messages to the page
+ * (rtcBroker.ts).
+ *
+ * Call this before importing `@libp2p/webrtc`, which reads the globals when it is loaded. With
+ * `transfer: false`, data is forwarded over the port even if the channels could be transferred.
  */
 export async function installRtcFacade(port: MessagePort, { transfer }: { transfer: boolean }): Promise<RtcFacade> {
-  // A worker that knows no data channels (Firefox) could not receive one.
+  // A worker without RTCDataChannel (Firefox) cannot receive a transferred channel.
   const client = new RtcClient(port, transfer && typeof RTCDataChannel === 'function')
   const supported = await client.hello()
   const globals = globalThis as Record<string, unknown>
@@ -62,7 +79,10 @@ export async function installRtcFacade(port: MessagePort, { transfer }: { transf
   }
 }
 
-/** The worker's end of the port: sends calls, and hands what comes back to the connection or channel that it is for. */
+/**
+ * The worker's end of the port. It sends calls to the page and routes incoming messages to their
+ * connection or channel.
+ */
 class RtcClient {
   made = 0
   transfer: boolean
@@ -91,7 +111,7 @@ class RtcClient {
     })
   }
 
-  /** Throws PeerConnectionLimitError. */
+  /** @throws PeerConnectionLimitError */
   register(connection: FacadeConnection, configuration: RTCConfiguration): ConnectionName {
     if (this.#connections.size >= MAX_PEER_CONNECTIONS) throw new PeerConnectionLimitError()
     const name = ++this.made
@@ -155,14 +175,17 @@ class RtcClient {
     else waiting?.reject(new DOMException(message.message, message.name))
   }
 
-  /** The page may find that a transfer fails although the worker knows the type. */
+  /**
+   * Records a failed transfer. The page can fail to transfer a channel even though the worker has
+   * RTCDataChannel.
+   */
   #noted(description: ChannelDescription): ChannelDescription {
     if (!description.real) this.transfer = false
     return description
   }
 }
 
-/** An EventTarget whose `on…` properties work, as libp2p uses both ways. */
+/** An EventTarget that also calls `on…` handler properties, because libp2p uses both styles. */
 class FacadeTarget extends EventTarget {
   protected emit(event: Event): void {
     const handler = (this as unknown as Record<string, unknown>)[`on${event.type}`]
@@ -246,7 +269,10 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
     await this.#client.call(this.#name, 'addIceCandidate', candidate instanceof FacadeCandidate ? candidate.toJSON() : candidate)
   }
 
-  /** Synchronous by the standard: the channel is 'connecting' until the page's real one arrives. */
+  /**
+   * The standard requires this method to be synchronous, so the channel is 'connecting' until the
+   * page's real channel arrives.
+   */
   createDataChannel(label: string, options: RTCDataChannelInit = {}): FacadeChannel {
     if (this.connectionState === 'closed') throw new DOMException('the connection is closed', 'InvalidStateError')
     const channel = this.#adopt(new FacadeChannel(this.#client, this.#client.nextChannelName(), label, false))
@@ -254,7 +280,7 @@ class FacadeConnection extends FacadeTarget implements ConnectionStates {
     return channel
   }
 
-  /** As by the standard, our own close fires no event of the connection. */
+  /** As in the standard, a local close fires no event on the connection. */
   close(): void {
     if (this.connectionState === 'closed') return
     this.#end()
@@ -312,13 +338,15 @@ class FacadeChannel extends FacadeTarget {
   #binaryType: BinaryType = 'arraybuffer'
   #lowThreshold = 0
   /**
-   * libp2p's dialling side opens a channel 'init', waits for its 'open', closes it, and waits for its 'close'. Its dialled side closes the
-   * same channel as soon as it arrives; where that is first, the dialler waits for 'open' until the dial times out. We leave it to the dialler.
+   * Whether `close` is ignored, which leaves closing the channel to the dialling peer. libp2p's
+   * dialler opens a channel named 'init', waits for 'open', closes it and waits for 'close'.
+   * libp2p's listener closes the same channel as soon as it arrives. If the listener is faster, the
+   * dialler waits for 'open' until the dial times out.
    */
   readonly #closedByDialler: boolean
   /** Forwarded bytes that have not left the page yet. */
   #waiting = 0
-  /** What was sent in the present task and is not handed over yet. */
+  /** Data passed to `send` that has not been flushed yet. */
   #outbox: Uint8Array<ArrayBuffer>[] = []
   #outboxBytes = 0
 
@@ -352,8 +380,12 @@ class FacadeChannel extends FacadeTarget {
   }
 
   /**
-   * Leaves at the end of the present task, joined with what is sent until then: libp2p sends the length of each message by itself, and reads a run of bytes. Each call of a real channel
-   * waits for another thread, and each message is a packet of its own. The bytes must stay as they are until then.
+   * Queues the data until the next microtask and coalesces it with other data sent before then. The
+   * caller must not modify the bytes in the meantime.
+   *
+   * libp2p sends the length prefix of each message separately. On a real channel, each call waits
+   * for another thread and produces its own packet. Coalescing is safe because libp2p reads the
+   * channel as a byte stream.
    */
   send(data: ArrayBuffer | ArrayBufferView<ArrayBuffer>): void {
     if (this.readyState !== 'open') throw new DOMException(`the channel is ${this.readyState}`, 'InvalidStateError')
@@ -390,7 +422,10 @@ class FacadeChannel extends FacadeTarget {
     else this.#client.post({ op: 'closeChannel', channel: this.name })
   }
 
-  /** The page's channel has arrived, or its data will be forwarded from here on. */
+  /**
+   * Connects this facade to the transferred channel or, if `real` is null, switches it to
+   * forwarding over the port.
+   */
   attach({ real, id, protocol, readyState }: ChannelDescription): void {
     this.protocol = protocol
     this.#real = real

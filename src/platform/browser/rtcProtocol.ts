@@ -1,12 +1,15 @@
 /**
- * What the two halves of the rtc bridge say to each other over one MessagePort. The page half owns the RTCPeerConnections, because a
- * worker has none; the worker half (rtcFacade.ts) looks like them. Connections are named by the worker. Channels are named by the side
- * that comes first: the worker when it creates one, the page when the other peer did.
+ * Defines the messages that the two halves of the WebRTC bridge exchange over a MessagePort. The
+ * page (rtcBroker.ts) owns the RTCPeerConnections, because workers have no such API, and the worker
+ * (rtcFacade.ts) imitates them.
+ *
+ * The worker names every connection. A channel is named by the worker if the worker creates it, and
+ * by the page if the remote peer does.
  */
 export type ConnectionName = number
 export type ChannelName = string
 
-/** The calls that the facade passes on as they are. */
+/** The methods that the facade forwards to the page unchanged. */
 export type ConnectionMethod = 'createOffer' | 'createAnswer' | 'setLocalDescription' | 'setRemoteDescription' | 'addIceCandidate'
 
 export type ToPage =
@@ -25,7 +28,7 @@ export interface ConnectionStates {
   signalingState: RTCSignalingState
 }
 
-/** `real` is the transferred channel; null means that its data is forwarded over the port. */
+/** `real` is the transferred channel, or null if the channel's data is forwarded over the port. */
 export interface ChannelDescription {
   channel: ChannelName
   label: string
@@ -44,6 +47,6 @@ export type ToWorker =
   | { op: 'attach'; description: ChannelDescription }
   | { op: 'incoming'; connection: ConnectionName; description: ChannelDescription }
   | { op: 'message'; channel: ChannelName; data: ArrayBuffer }
-  /** Bytes handed to `send` that have left the page's buffer. */
+  /** Acknowledges bytes from a 'send' message that no longer count as buffered. */
   | { op: 'drained'; channel: ChannelName; bytes: number }
   | { op: 'channelState'; channel: ChannelName; readyState: RTCDataChannelState; id: number | null }

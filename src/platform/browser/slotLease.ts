@@ -12,7 +12,10 @@ import type { IDBPDatabase } from 'idb'
 import { openDatabase } from './idbOpen'
 import { withOriginDatabase } from './originDb'
 
-/** How often a holder checks its lease. Two tabs on one database cost traffic, not safety. */
+/**
+ * How often a holder checks its lease. Two tabs that briefly share a database cause extra traffic
+ * but cannot violate safety.
+ */
 const LEASE_CHECK_MS = 2_000
 
 const guardName = (token: string): string => `quorumble-lease/${token}`
@@ -33,7 +36,7 @@ function swapHolder(name: string, expected: string | null, next: string | null):
   })
 }
 
-/** Creates and deletes a database: a measure of how slowly the browser's storage works now. */
+/** Creates and deletes a database, to measure how slow the browser's storage currently is. */
 async function storageRoundTrip(): Promise<void> {
   const name = guardName('probe')
   const db = await openDatabase(name, 1)
@@ -45,7 +48,10 @@ async function storageRoundTrip(): Promise<void> {
 export class SlotLease {
   readonly #token: string
   readonly #onLost: () => void
-  /** By token: the deletion of that holder's guard, which settles when the holder is gone. */
+  /**
+   * Maps a holder's token to the pending deletion of its guard, which resolves when the holder is
+   * gone.
+   */
   readonly #departures = new Map<string, Promise<true>>()
   /** Tokens of holders that an earlier attempt found. */
   readonly #seen = new Set<string>()
@@ -53,7 +59,7 @@ export class SlotLease {
   #timer: ReturnType<typeof setTimeout> | undefined
   #closed = false
 
-  /** @param onLost the lease no longer names this tab */
+  /** @param onLost called when the lease no longer names this tab */
   constructor(token: string, onLost: () => void) {
     this.#token = token
     this.#onLost = onLost
@@ -68,7 +74,7 @@ export class SlotLease {
     this.#watch(name)
     return async () => {
       this.close()
-      // Without its guard the row holds nothing, so failing to remove it is harmless.
+      // The lease row has no effect without its guard, so failing to remove it is harmless.
       await swapHolder(name, this.#token, null).catch(() => undefined)
     }
   }
@@ -106,7 +112,8 @@ export class SlotLease {
 
   #watch(name: string): void {
     const check = async (): Promise<void> => {
-      // An unreadable database says nothing about the lease; the node's store reports the fault.
+      // A read error is no evidence that the lease is lost. The node's store reports storage
+      // failures.
       const holder = await holderOf(name).catch(() => this.#token)
       if (this.#closed) return
       if (holder !== this.#token) {

@@ -1,6 +1,7 @@
 /**
  * Lets the holder of an identity slot confirm that it is running, so that other tabs can skip the
- * slot at once. Silence proves nothing: the holder may be busy, throttled or frozen.
+ * slot without waiting. A missing answer proves nothing, because the holder may be busy, throttled
+ * or frozen.
  */
 import { openChannel } from './openChannel'
 
@@ -11,12 +12,12 @@ interface Probe {
   kind: 'ask' | 'answer'
   /** The slot's name. */
   name: string
-  /** Identifies the tab that asks. */
+  /** Identifies the tab that sent the probe. */
   token: string
 }
 
 export class SlotPresence {
-  /** `crypto.randomUUID` would need a secure origin. */
+  /** A random id for this tab. `crypto.randomUUID` is not used because it needs a secure origin. */
   readonly token = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')
   readonly #channel = openChannel('quorumble/slots')
   /** Slots whose holders have answered, however late. */
@@ -33,7 +34,10 @@ export class SlotPresence {
     this.#held = name
   }
 
-  /** Whether the slot's holder has answered, after at most PROBE_MS. One probe at a time. */
+  /**
+   * Returns whether the slot's holder has answered, waiting at most `PROBE_TIMEOUT_MS`. Only one
+   * probe may run at a time.
+   */
   async probe(name: string): Promise<boolean> {
     await new Promise<void>(resolve => {
       const timer = setTimeout(resolve, PROBE_MS)

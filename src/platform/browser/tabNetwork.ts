@@ -1,25 +1,43 @@
 import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink, Topic } from '../../node/ports'
 import { RequestError, TOPICS } from '../../node/ports'
 
-/** Sizes as in the other adapters, so that nothing works in one browser that fails in a room. */
+/**
+ * The size limits match those of the other adapters, so that a message that works between tabs also
+ * works between devices.
+ */
 const MAX_GOSSIP_BYTES = 256 * 1024
 const MAX_REQUEST_BYTES = 64 * 1024
 const MAX_RESPONSE_BYTES = 4 * 1024 * 1024
-/** Tabs of one browser that hear each other without a server: each hears every other, and the messages of more would only wear the machine out. */
+/**
+ * Tabs of one browser that connect without a server: every tab receives every message, so more tabs
+ * would only overload the machine.
+ */
 const MAX_TABS = 32
-/** Requests of one tab that are being answered, and requests of ours that wait for an answer. */
+/**
+ * Limits on the inbound requests being handled for one tab, and on outbound requests that await a
+ * response.
+ */
 const MAX_INBOUND_REQUESTS_PER_PEER = 16
 const MAX_PENDING_REQUESTS = 128
-/** Each tab says this often that it is there. */
+/** How often each tab announces its presence. */
 const KEEPALIVE_MS = 2_000
-/** A tab that was not heard of for this long is gone: three keepalives, so that a busy moment is not a farewell. */
+/**
+ * A tab that is silent for this long is considered gone. Three keep-alive intervals tolerate a
+ * briefly busy tab.
+ */
 const SILENCE_MS = 3 * KEEPALIVE_MS
 
-/** What travels over the BroadcastChannel. Only `bytes` is shaped by other code; all else is checked here. */
+/**
+ * A message on the BroadcastChannel. `bytes` is an opaque payload, and `parseMessage` validates all
+ * other fields.
+ */
 type Note =
   | { op: 'here'; from: PeerId; to: PeerId | null }
   | { op: 'bye'; from: PeerId }
-  /** `except`: the sender has cut these peers; they do not listen. A broadcast cannot leave anyone out by itself. */
+  /**
+   * `except` lists the peers that the sender has partitioned off. They must ignore the message,
+   * because a broadcast cannot exclude receivers.
+   */
   | { op: 'gossip'; from: PeerId; except: PeerId[]; topic: Topic; bytes: Uint8Array }
   | { op: 'ask'; from: PeerId; to: PeerId; id: number; bytes: Uint8Array }
   | { op: 'answer'; from: PeerId; to: PeerId; id: number; code: 'ok' | 'refused' | 'too-large'; bytes: Uint8Array }
@@ -31,8 +49,9 @@ interface Pending {
 }
 
 /**
- * The port `Network` among the tabs of one browser and origin, with no server: a BroadcastChannel per network id. The channel reaches every tab
- * in order and doubles nothing, so nothing is forwarded and nothing needs a memory of what was seen.
+ * Implements `Network` between the tabs of one browser and origin without a server, using one
+ * BroadcastChannel per network id. The channel delivers each message to every tab once and in
+ * order, so no forwarding or deduplication is needed.
  */
 export class TabNetwork implements Network {
   readonly peerId: PeerId
@@ -98,7 +117,7 @@ export class TabNetwork implements Network {
     this.#cut = new Set(peers)
   }
 
-  /** Tabs of one origin run our own code: there is no score to lower. */
+  /** Does nothing. Tabs of one origin all run this application, so they are not scored. */
   penalise(_peer: PeerId, _reason: string): void {}
 
   async stop(): Promise<void> {
@@ -119,7 +138,10 @@ export class TabNetwork implements Network {
     if (note.op === 'answer') this.#settle(note)
   }
 
-  /** Whatever a tab says shows that it is there. A new one is told of us at once. False if there is no room for it. */
+  /**
+   * Records that a tab is alive, and announces this tab to it if it is new.
+   * @returns false if the tab is new and `MAX_TABS` has been reached
+   */
   #notice(peer: PeerId): boolean {
     const now = Date.now()
     const known = this.#tabs.get(peer)
@@ -154,7 +176,7 @@ export class TabNetwork implements Network {
     tab.answering++
     try {
       const answer = await this.#handlers!.onRequest(from, bytes)
-      // Cut while it was being answered: nothing more goes out.
+      // Drop the response if the peer was partitioned off while the request was being handled.
       if (this.#cut.has(from)) return
       if (answer.length > MAX_RESPONSE_BYTES) reply('too-large')
       else reply('ok', answer)
@@ -177,7 +199,11 @@ export class TabNetwork implements Network {
   }
 }
 
-/** Another version of this page, or any script of the origin, may speak on the channel too: null for what is not a note. */
+/**
+ * Validates a message, because another release of the app or any script on the origin can also post
+ * to the channel.
+ * @returns null if the data is malformed
+ */
 function noteOf(data: unknown): Note | null {
   if (typeof data !== 'object' || data === null) return null
   const { op, from, to, except, topic, id, code, bytes } = data as Record<string, unknown>

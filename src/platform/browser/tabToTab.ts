@@ -1,2 +1,6 @@
-/** Of the library's two transports the one between browsers. Loaded as a whole it would bring the one to servers along, which are reached by WebSocket. */
+/**
+ * Re-exports only the browser-to-browser transport of `@libp2p/webrtc`. A dynamic import of the
+ * whole package would also bundle its browser-to-server transport, which is not needed because
+ * servers are reached over WebSocket.
+ */
 export { webRTC } from '@libp2p/webrtc'

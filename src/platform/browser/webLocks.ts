@@ -1,4 +1,7 @@
-/** Web Locks, which insecure origins lack and browsers that block site data refuse. */
+/**
+ * Checks whether Web Locks are usable. Insecure origins lack them, and browsers that block site
+ * data deny them.
+ */
 
 export async function hasWebLocks(): Promise<boolean> {
   try {

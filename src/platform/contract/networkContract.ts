@@ -2,22 +2,28 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Delivery, Network, NetworkHandlers, PeerLink, Topic, Verdict } from '../../node/ports'
 import { RequestError } from '../../node/ports'
 
-/** What an adapter under test must say of itself. */
+/** What a `Network` adapter must provide to run the contract suite. */
 export interface NetworkFixture {
-  /** Networks of different peers in one room, in any topology that connects them, not started. */
+  /** Creates unstarted networks for `count` peers of one room, in any connected topology. */
   create(count: number): Promise<Network[]>
-  /** Three networks in a row, so that a message from the first reaches the last only by forwarding; null if every peer hears every other. */
+  /**
+   * Creates three networks linked in a line, so that a message from the first reaches the last only
+   * if it is forwarded. Null if the adapter always links every peer to every other.
+   */
   createLine: (() => Promise<Network[]>) | null
-  /** Called after the networks of a test were stopped. */
+  /** Called after a test's networks have been stopped. */
   dispose(): Promise<void>
-  /** The largest request that must pass. */
+  /** The size of the largest request that the adapter must accept. */
   maxRequestBytes: number
 }
 
-/** Generous, because a wait ends as soon as its condition holds; only a failure takes this long. */
+/**
+ * The timeout can be generous because a wait ends as soon as its condition holds. Only a failing
+ * test takes this long.
+ */
 const PATIENCE_MS = 20_000
 const eventually = { timeout: PATIENCE_MS, interval: 20 }
-/** A request across processes on a busy machine. */
+/** Long enough for a request between processes on a busy machine. */
 const REQUEST_MS = 10_000
 
 interface Heard {
@@ -26,7 +32,7 @@ interface Heard {
   text: string
 }
 
-/** A network with what came in over it. */
+/** Wraps a network and records what it receives. */
 class Peer {
   readonly heard: Heard[] = []
   readonly linkLists: PeerLink[][] = []
@@ -64,9 +70,9 @@ class Peer {
   }
 }
 
-/** The port `Network`: every adapter runs this suite (TESTING "contract"). */
+/** Registers the contract tests that every `Network` adapter must pass. */
 export function networkContract(name: string, fixture: NetworkFixture): void {
-  describe(`${name} keeps the contract of Network`, () => {
+  describe(`Network contract: ${name}`, () => {
     let peers: Peer[] = []
 
     const start = async (networks: Network[]): Promise<Peer[]> => {
@@ -75,7 +81,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       return peers
     }
 
-    /** Starts peers and waits until a message of each reaches each other. */
+    /** Starts `count` peers and waits until each has received a message from all the others. */
     const room = async (count: number): Promise<Peer[]> => {
       await start(await fixture.create(count))
       await hearEachOther(peers, peers, 'hello')
@@ -88,7 +94,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       peers = []
     })
 
-    it('delivers to every other peer, on the topic it was published on, and never to the author', async () => {
+    it('delivers a message on its topic to every peer except the sender', async () => {
       const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
       void a.say('a vote', 'vote')
       void a.say('a transaction', 'tx')
@@ -100,9 +106,9 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(a.texts()).not.toContain('a vote')
     })
 
-    it('V054: tells whom a message was handed to, and whom not', async () => {
+    it('reports which peers a published message was sent to and which failed', async () => {
       const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
-      // Others may be there, too: a relay is a peer, and it may take longer to listen.
+      // The list may include other peers, such as a relay, which can take longer to subscribe.
       await vi.waitFor(
         async () => expect(await a.say('to all')).toMatchObject({ sent: expect.arrayContaining([b.id, c.id]) as string[], failed: [] }),
         eventually
@@ -110,7 +116,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       a.network.cut([c.id])
       const { sent, failed } = await a.say('to one')
       expect([sent.includes(b.id), sent.includes(c.id)]).toEqual([true, false])
-      // A cut link may be down by now, and then there is nobody to fail.
+      // The cut link may already be closed, in which case no failure is reported.
       expect([c.id]).toEqual(expect.arrayContaining([...failed]))
       await vi.waitFor(() => expect(b.texts()).toContain('to one'), eventually)
     })
@@ -123,14 +129,14 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       await vi.waitFor(() => expect(b.texts().filter(text => text === 'once')).toHaveLength(2), eventually)
     })
 
-    it('answers a request, with the asker named', async () => {
+    it('answers a request and passes the sender\'s id to the handler', async () => {
       const [a, b] = (await room(2)) as [Peer, Peer]
       b.answer = async (from, bytes) => new TextEncoder().encode(`${from} asked ${new TextDecoder().decode(bytes)}`)
       const answer = await a.network.request(b.id, new TextEncoder().encode('what?'), REQUEST_MS)
       expect(new TextDecoder().decode(answer)).toBe(`${a.id} asked what?`)
     })
 
-    it('carries the largest request and a large answer, byte for byte', async () => {
+    it('transfers a request of the maximum size and a large response intact', async () => {
       const [a, b] = (await room(2)) as [Peer, Peer]
       const request = Uint8Array.from({ length: fixture.maxRequestBytes }, (_, index) => index * 7)
       const large = Uint8Array.from({ length: 3 * 1024 * 1024 }, (_, index) => index * 13)
@@ -144,7 +150,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(Buffer.compare(answer, large)).toBe(0)
     })
 
-    it('rejects a request with a code: unreachable, timeout, refused, too-large', async () => {
+    it('rejects a failed request with the code unreachable, timeout, refused or too-large', async () => {
       const [a, b] = (await room(2)) as [Peer, Peer]
       const ask = (peer: string, bytes: Uint8Array, ms = REQUEST_MS) => a.network.request(peer, bytes, ms).then(() => 'answered', codeOf)
       expect(await ask('12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN', Uint8Array.of(1))).toBe('unreachable')
@@ -159,13 +165,13 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(await ask(b.id, Uint8Array.of(1))).toBe('answered')
     })
 
-    it('answers many requests at once', async () => {
+    it('answers many concurrent requests', async () => {
       const [a, b] = (await room(2)) as [Peer, Peer]
       const answers = await Promise.all(Array.from({ length: 12 }, (_, index) => a.network.request(b.id, Uint8Array.of(index), REQUEST_MS)))
       expect(answers.map(([first]) => first)).toEqual(Array.from({ length: 12 }, (_, index) => index))
     })
 
-    it('lists its links, and tells of each change', async () => {
+    it('lists its links and reports each change', async () => {
       const [a, b] = (await room(2)) as [Peer, Peer]
       await vi.waitFor(() => expect(a.sees(b) && b.sees(a)).toBe(true), eventually)
       const link = a.network.links().find(({ peerId }) => peerId === b.id)!
@@ -177,16 +183,17 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       expect(a.sees(b)).toBe(false)
     })
 
-    it('drops everything to and from cut peers, though only one side cuts, and heals', async () => {
+    it('drops traffic in both directions when one side cuts a peer, and recovers when the cut is lifted', async () => {
       const [a, b, c] = (await room(3)) as [Peer, Peer, Peer]
-      // Whatever stands between a and b in this topology must not carry it around either: c forwards nothing.
+      // Stop c from forwarding, so that messages between a and b cannot bypass the cut.
       c.verdict = 'ignore'
       a.network.cut([b.id])
-      // So far b and c may have heard each other through a only: they repeat until the link of their own is ready.
+      // Until now b and c may only have been connected through a. Retry until their direct link is
+      // ready.
       await hearEachOther([a, b], [c], 'cut')
       expect(await a.network.request(b.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
       expect(await b.network.request(a.id, Uint8Array.of(1), 500).then(() => 'answered', codeOf)).not.toBe('answered')
-      // Requests went unanswered meanwhile; what was published before them had all the time to arrive.
+      // The failed requests above gave the earlier gossip enough time to arrive.
       expect(a.texts()).not.toContain(`cut from ${b.id}`)
       expect(b.texts()).not.toContain(`cut from ${a.id}`)
       a.network.cut([])
@@ -196,7 +203,7 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
       await vi.waitFor(async () => expect(await b.network.request(a.id, Uint8Array.of(8), REQUEST_MS)).toEqual(Uint8Array.of(8)), eventually)
     })
 
-    it.runIf(fixture.createLine)('forwards a message only after it was accepted', async () => {
+    it.runIf(fixture.createLine)('forwards a message only if the handler accepts it', async () => {
       const [a, b, c] = (await start(await fixture.createLine!())) as [Peer, Peer, Peer]
       await hearEachOther(peers, peers, 'hello')
       b.verdict = 'ignore'
@@ -211,7 +218,10 @@ export function networkContract(name: string, fixture: NetworkFixture): void {
   })
 }
 
-/** Repeats a greeting until it got through: a room takes a moment to come together, and the port may lose messages. */
+/**
+ * Republishes each sender's greeting until every receiver has it. Peers take a moment to connect,
+ * and a `Network` may drop messages.
+ */
 async function hearEachOther(speakers: Peer[], listeners: Peer[], greeting: string): Promise<void> {
   const text = (peer: Peer) => `${greeting} from ${peer.id}`
   await vi.waitFor(

@@ -1,5 +1,6 @@
 /**
- * What every `NodeStore` must do (port in src/node/ports.ts). An adapter exists only if it passes this suite.
+ * The contract tests that every `NodeStore` adapter must pass. The interface is defined in
+ * src/node/ports.ts.
  */
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -22,25 +23,32 @@ import type { OpenMark } from '../../node/store/promiseMark'
 import { RANGE_MAX_BLOCKS } from '../../node/store/reading'
 import { StoreModel } from './storeModel'
 
-/** How the suite reaches one adapter. */
+/** What a `NodeStore` adapter must provide to run the contract suite. */
 export interface StoreHarness {
-  /** Opens the database of that name, making it when it is not there. Names are new for every test. */
+  /** Opens the named database, creating it if necessary. Every test uses new names. */
   open(name: string, openMark: OpenMark): Promise<NodeStore>
-  /** Copies the closed database of that name. @returns what puts the copy back, once it is closed again; what was never there is a wiped one */
+  /**
+   * Backs up the named database, which must be closed.
+   * @returns a function that restores the backup; the database must be closed again first. A backup
+   *   of a database that did not exist restores as an empty one.
+   */
   backup(name: string): Promise<() => Promise<void>>
-  /** 'shared': several handles on one database at once. 'exclusive': the second is refused with 'denied'. */
+  /**
+   * 'shared' if several handles can have one database open concurrently, 'exclusive' if opening a
+   * second handle fails with 'denied'.
+   */
   handles: 'shared' | 'exclusive'
   kind: 'indexeddb' | 'memory' | 'disk'
 }
 
-/** Random histories of up to this many steps: long enough to finalise, prune and erase within one. */
+/** Maximum length of a random history, enough to finalise, prune and erase in one run. */
 const MODEL_STEPS = 40
 const MODEL_RUNS = 60
-/** Random histories of two databases that share a key. */
+/** Number of random histories to run against two databases that share a key. */
 const TWIN_RUNS = 100
 
 const hashOf = (height: number, branch = 0): string => `${height.toString(16).padStart(4, '0')}${branch.toString(16).padStart(2, '0')}`
-/** Some blocks touch nobody, some several. */
+/** Gives some blocks no subjects and others several. */
 const subjectsAt = (height: number, branch: number): string[] => ['a1', 'b2', 'c3'].filter((_, i) => (height + branch) % (i + 2) === 0)
 const block = (height: number, branch = 0): StoredBlock => ({
   hash: hashOf(height, branch),
@@ -62,7 +70,7 @@ const row = (kind: VoteRow['kind'], height: number, branch = 0, parentBranch = 0
 })
 const batch = (parts: Partial<CommitBatch>): CommitBatch => ({ ...EMPTY_BATCH, ...parts })
 const chunk = (name: number): StoredChunk => ({ root: name.toString(16).padStart(4, 'c'), bytes: Uint8Array.of(name, name, name) })
-/** Names each of these chunks. */
+/** Builds a snapshot that references the given chunks. */
 const snapshotAt = (height: number, chunks: readonly number[] = [], branch = 0): StoredSnapshot => ({
   height,
   hash: hashOf(height, branch),
@@ -71,7 +79,10 @@ const snapshotAt = (height: number, chunks: readonly number[] = [], branch = 0):
   manifest: Uint8Array.of(height & 255, ...chunks),
   chunkRoots: chunks.map(name => chunk(name).root)
 })
-/** With the chunks that come with it; all that it names when left out. */
+/**
+ * Builds a snapshot entry for a commit. `included` lists the chunks written with it, by default all
+ * that it references.
+ */
 const snapshot = (height: number, chunks: readonly number[] = [], carried = chunks): NonNullable<CommitBatch['snapshot']> => ({
   snapshot: snapshotAt(height, chunks),
   chunks: carried.map(chunk)
@@ -79,7 +90,7 @@ const snapshot = (height: number, chunks: readonly number[] = [], carried = chun
 const stateHeader = (height: number, epoch: number): StoredStateHeader => ({ height, epoch, bytes: Uint8Array.of(height & 255, epoch) })
 const final = (height: number, branch = 0): { height: number; hash: string } => ({ height, hash: hashOf(height, branch) })
 const key = (fill: number, name = 'Moth'): Identity => ({ secretKey: new Uint8Array(32).fill(fill), name })
-/** As it would lie under some passphrase: a store looks at none of it but the name of the key. */
+/** A fake passphrase-encrypted key. Stores never decrypt it and only use its public fields. */
 const sealedKey = (fill: number, name = 'Moth'): SealedKey => ({
   name,
   publicKey: fill.toString(16).padStart(2, '0').repeat(32),
@@ -87,7 +98,7 @@ const sealedKey = (fill: number, name = 'Moth'): SealedKey => ({
 })
 const GENESIS = Uint8Array.of(1, 2, 3)
 
-/** Registers the suite with Vitest under `name`. */
+/** Registers the contract tests for the adapter called `name`. */
 export function storeContract(name: string, harness: StoreHarness): void {
   const opened: NodeStore[] = []
   let databases = 0
@@ -104,7 +115,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     await store.commit(batch({ blocks: heights.map(h => block(h)) }))
     return store
   }
-  /** A second look at the same data: another handle where that is allowed, else after closing the first. */
+  /** Closes the store and opens a new handle on the same database. */
   const reopen = async (database: string, store: NodeStore): Promise<NodeStore> => {
     await store.close()
     return open(database)
@@ -116,7 +127,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     describe('identity', () => {
-      it('is created once and kept', async () => {
+      it('is created once and persisted', async () => {
         const database = fresh()
         const store = await open(database)
         const first = await store.identity(() => key(1))
@@ -124,27 +135,27 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await (await reopen(database, store)).identity(() => key(3))).toEqual(key(1))
       })
 
-      it('is created once by two callers at once', async () => {
+      it('is created only once when two callers race', async () => {
         const store = await open(fresh())
         const [a, b] = await Promise.all([store.identity(() => key(1)), store.identity(() => key(2))])
         expect(a).toEqual(b)
       })
 
-      it('is replaced as a whole', async () => {
+      it('can be replaced, key and name together', async () => {
         const store = await open(fresh())
         await store.identity(() => key(1))
         await store.replaceIdentity(key(9, 'Fern'), NO_PROMISES)
         expect(await store.identity(() => key(2))).toEqual(key(9, 'Fern'))
       })
 
-      it('refuses a key that is not 32 bytes, and keeps the old one', async () => {
+      it('rejects a key that is not 32 bytes long and keeps the old key', async () => {
         const store = await open(fresh())
         await store.identity(() => key(1))
         await expect(store.replaceIdentity({ secretKey: new Uint8Array(31), name: 'x' }, NO_PROMISES)).rejects.toBeInstanceOf(StoreError)
         expect(await store.identity(() => key(2))).toEqual(key(1))
       })
 
-      it('T085: a sealed key outlives a restart as it is, opens nothing before it is unlocked, and never makes room for another', async () => {
+      it('keeps a sealed key across a restart, stays locked until it is unlocked, and never replaces it while locked', async () => {
         const database = fresh()
         const store = await open(database)
         await store.init(GENESIS)
@@ -167,7 +178,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(row('notarise', 1), [])).toEqual({ ok: true })
       })
 
-      it('T085: a key goes under another passphrase and back into the open; what cannot be written or is not its key changes nothing', async () => {
+      it('changes and removes the passphrase, and ignores a wrong key or a malformed sealed key', async () => {
         const database = fresh()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -182,7 +193,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await (await reopen(database, store)).identity(() => key(2))).toEqual(key(1))
       })
 
-      it('T085: a key that takes over comes under its passphrase in the same step, and an erased store begins anew', async () => {
+      it('stores a replacement key already sealed, and accepts a new key after an erase', async () => {
         const database = fresh()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -201,8 +212,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
     })
 
-    describe('start', () => {
-      it('finds nothing in a new store, and the genesis after init', async () => {
+    describe('init and load', () => {
+      it('loads null from a new store, and the genesis after init', async () => {
         const database = fresh()
         const store = await open(database)
         expect(await store.load()).toBeNull()
@@ -211,7 +222,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(stored).toEqual({ genesis: GENESIS, final: { height: 0, hash: '' }, snapshot: null, blocks: [], certificates: [], votes: [] })
       })
 
-      it('keeps one genesis for ever', async () => {
+      it('rejects a second, different genesis', async () => {
         const store = await open(fresh())
         await store.init(GENESIS)
         await store.init(GENESIS)
@@ -219,7 +230,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.load())?.genesis).toEqual(GENESIS)
       })
 
-      it('finds all that was committed, in ascending order', async () => {
+      it('loads everything that was committed, in ascending order', async () => {
         const database = fresh()
         const store = await open(database)
         await store.init(GENESIS)
@@ -238,14 +249,14 @@ export function storeContract(name: string, harness: StoreHarness): void {
         })
       })
 
-      it('keeps an anchor with the final mark until one comes without', async () => {
+      it('keeps the recovery checkpoint in the final pointer until a higher final pointer replaces it', async () => {
         const database = fresh()
         const store = await open(database)
         await store.init(GENESIS)
         const anchored = { ...final(1), anchor: 'c0ffee' }
         await store.commit(batch({ blocks: [block(1), block(2)], final: final(1) }))
         await store.commit(batch({ final: anchored }))
-        // From a handle that has not heard of it.
+        // Simulates a commit from a handle that does not know about the checkpoint.
         await store.commit(batch({ final: final(1) }))
         const again = await reopen(database, store)
         expect((await again.load())?.final).toEqual(anchored)
@@ -254,7 +265,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.load())?.final).toEqual(final(2))
       })
 
-      it('begins at the newest snapshot', async () => {
+      it('loads only the data from the newest snapshot onwards', async () => {
         const store = await withBlocks([1, 2, 3, 4])
         await store.commit(batch({ certificates: [certificate('notarise', 2), certificate('notarise', 3)], final: final(3), snapshot: snapshot(3, [1, 2]) }))
         const stored = await store.load()
@@ -263,13 +274,13 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(stored?.certificates).toEqual([certificate('notarise', 3)])
       })
 
-      it('keeps certificates of several blocks at one height (R3)', async () => {
+      it('stores certificates for several blocks at one height (R3)', async () => {
         const store = await withBlocks([1])
         await store.commit(batch({ blocks: [block(1, 1)], certificates: [certificate('notarise', 1), certificate('notarise', 1, 1)] }))
         expect((await store.load())?.certificates).toEqual([certificate('notarise', 1), certificate('notarise', 1, 1)])
       })
 
-      it('is not changed by what callers do to their bytes afterwards', async () => {
+      it('is unaffected when a caller mutates bytes that it wrote or read', async () => {
         const store = await open(fresh())
         const mine = block(1)
         await store.commit(batch({ blocks: [mine] }))
@@ -282,7 +293,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     describe('votes (R5, R6)', () => {
-      it('may repeat a vote, which promises nothing new', async () => {
+      it('accepts a repeated vote and records it only once', async () => {
         const store = await open(fresh())
         await store.init(GENESIS)
         expect(await store.castVote(row('notarise', 1), [block(1)])).toEqual({ ok: true })
@@ -290,7 +301,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.load())?.votes).toEqual([row('notarise', 1)])
       })
 
-      it('keeps the certificate that a finalisation rests on with it, and none with one that is refused', async () => {
+      it('stores the supporting certificate with an accepted finalise vote but not with a rejected one', async () => {
         const database = fresh()
         const store = await open(database)
         const proof = (height: number) => ({ kind: 'notarise' as const, height, hash: hashOf(height), bytes: Uint8Array.of(height) })
@@ -300,7 +311,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect([await again.certificate('notarise', 5), await again.certificate('notarise', 6)]).toEqual([proof(5), null])
       })
 
-      it('keeps the block with the vote, and neither when refused', async () => {
+      it('stores the block with an accepted vote but not with a rejected one', async () => {
         const database = fresh()
         const store = await open(database)
         await store.castVote(row('finalise', 5), [block(5)])
@@ -315,7 +326,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         ['notarise after finalise', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
         ['finalise after another notarise', row('notarise', 4), row('finalise', 4, 1), 'notarised-another'],
         ['a second proposal on one parent', row('propose', 4), row('propose', 4, 1), 'proposed-another']
-      ] as const)('refuses %s, also after a restart', async (_, first, second, code) => {
+      ] as const)('rejects %s, even after a restart', async (_, first, second, code) => {
         const database = fresh()
         const store = await open(database)
         expect(await store.castVote(first, [])).toEqual({ ok: true })
@@ -323,7 +334,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(second, [])).toEqual({ ok: false, code, existing: first })
       })
 
-      it('notarises two blocks of one height, and finalises what alone was notarised', async () => {
+      it('allows notarising two blocks at one height, and finalising a block that was the only one notarised', async () => {
         const store = await open(fresh())
         expect((await store.castVote(row('notarise', 4), [])).ok).toBe(true)
         expect((await store.castVote(row('notarise', 4, 1), [])).ok).toBe(true)
@@ -331,7 +342,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.castVote(row('finalise', 5), [])).ok).toBe(true)
       })
 
-      it('closes heights at and below the newest final block, and forgets their rows', async () => {
+      it('rejects votes at or below the final height and deletes their records', async () => {
         const database = fresh()
         const store = await open(database)
         await store.init(GENESIS)
@@ -343,7 +354,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.castVote(row('notarise', 9), [])).ok).toBe(true)
       })
 
-      it('keeps a rest for as long as it binds, and refuses one about heights that may have been signed', async () => {
+      it('keeps an abstention while it is binding, and rejects one that covers heights the key may have signed', async () => {
         const rest = (from: number, until: number, serial: number): VoteRow => rowOfRest({ from, until }, serial, { epochLength: 2, lookahead: 2 })
         const database = fresh()
         const store = await open(database)
@@ -354,11 +365,11 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.load())?.votes).toEqual([rest(7, 7, 1)])
         expect(await again.castVote(rest(8, 8, 2), [])).toEqual({ ok: false, code: 'below-watermark', existing: null, closedUpTo: 8 })
         expect(await again.castVote(rest(9, 9, 2), [])).toEqual({ ok: true })
-        // That it has ended may always be written down.
+        // Ending an abstention is always allowed.
         expect(await again.castVote(rest(8, 0, 3), [])).toEqual({ ok: true })
       })
 
-      it('lets exactly one of two conflicting votes through when both come at once', async () => {
+      it('accepts exactly one of two concurrent conflicting votes', async () => {
         const store = await open(fresh())
         for (let height = 1; height <= 20; height++) {
           const outcomes = await Promise.all([store.castVote(row('finalise', height), []), store.castVote(row('finalise', height, 1), [])])
@@ -366,7 +377,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         }
       })
 
-      it.runIf(harness.handles === 'shared')('lets exactly one of two handles on one database through', async () => {
+      it.runIf(harness.handles === 'shared')('accepts exactly one of two conflicting votes from different handles on one database', async () => {
         const database = fresh()
         const [a, b] = [await open(database), await open(database)]
         for (let height = 1; height <= 20; height++) {
@@ -375,15 +386,18 @@ export function storeContract(name: string, harness: StoreHarness): void {
         }
       })
 
-      it.runIf(harness.handles === 'exclusive')('lets one handle hold a database', async () => {
+      it.runIf(harness.handles === 'exclusive')('denies a second handle on an open database', async () => {
         const database = fresh()
         await open(database)
         await expect(harness.open(database, marks.open)).rejects.toMatchObject({ code: 'denied' })
       })
     })
 
-    describe('the mark beside the database (R6)', () => {
-      /** A key that has promised up to height 6, the last two after the copy was made. */
+    describe('the watermark file outside the database (R6)', () => {
+      /**
+       * Sets up a key that has voted at heights 3 to 6, with a backup taken before the last two
+       * votes.
+       */
       const withCopy = async (): Promise<{ database: string; restore: () => Promise<void> }> => {
         const database = fresh()
         const store = await open(database)
@@ -398,7 +412,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         return { database, restore }
       }
 
-      it('a database restored from an old copy abstains up to the highest promise, says so, and goes on above', async () => {
+      it('a database restored from an old backup reports this and only votes above the highest signed height', async () => {
         const { database, restore } = await withCopy()
         await restore()
         const store = await open(database)
@@ -406,20 +420,20 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(store.findings()).toEqual([{ code: 'older-than-mark', closedUpTo: 6 }])
         for (const height of [4, 5, 6]) expect(await store.castVote(row('finalise', height, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
         expect(await store.castVote(row('finalise', 7), [])).toEqual({ ok: true })
-        // The doubt is over once it has been answered.
+        // Once handled, the finding is not reported again after a restart.
         const again = await reopen(database, store)
         expect((await again.load())?.votes.map(vote => vote.height)).toContain(7)
         expect(again.findings()).toEqual([])
         expect(await again.castVote(row('notarise', 8), [])).toEqual({ ok: true })
       })
 
-      it('votes of a restored database are judged before anything was loaded, too', async () => {
+      it('a restored database rejects a conflicting vote even before load is called', async () => {
         const { database, restore } = await withCopy()
         await restore()
         expect(await (await open(database)).castVote(row('finalise', 6, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
       })
 
-      it('a key that is imported into another database finds its mark; the key before it does so, too, when it returns', async () => {
+      it('an imported key is bound by its own watermark, and so is the previous key when it is imported again', async () => {
         const { database } = await withCopy()
         const owner = key(databases)
         const other = await open(fresh())
@@ -437,12 +451,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
         const back = await reopen(`contract-${databases}`, again)
         expect(await back.castVote(row('notarise', 2, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
         await back.close()
-        // The first database has not seen what the key has promised in the other.
+        // The first database has no record of the votes that the key cast in the second.
         const first = await open(database)
         expect(await first.castVote(row('finalise', 7, 1), [])).toMatchObject({ ok: false, code: 'below-watermark' })
       })
 
-      it('a key that comes from elsewhere keeps silent up to what its file tells', async () => {
+      it('an imported key does not vote at or below the watermark from its key file', async () => {
         const database = fresh()
         const store = await open(database)
         await store.identity(() => key(1))
@@ -454,7 +468,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.promised()).toEqual({ height: 41, promises: 91 })
       })
 
-      it('a promise whose mark cannot be raised is no promise; the same one may be made later', async () => {
+      it('a vote fails if the watermark cannot be written, and can be retried later', async () => {
         const store = await open(fresh())
         await store.identity(() => key(databases))
         await store.init(GENESIS)
@@ -467,7 +481,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.promised()).toEqual({ height: 2, promises: 3 })
       })
 
-      it('a restart without a loss raises no doubt, however many promises one height has', async () => {
+      it('a clean restart reports no findings, even with several votes at one height', async () => {
         const database = fresh()
         const store = await open(database)
         await store.identity(() => key(databases))
@@ -480,7 +494,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.castVote(row('notarise', 6), [])).toEqual({ ok: true })
       })
 
-      it('of two databases with one key, used at once, one promises at each height, and both know it', async () => {
+      it('two databases that use one key concurrently accept at most one vote per height and report key-in-use', async () => {
         const [first, second] = [fresh(), fresh()]
         const owner = key(databases)
         const stores = [await open(first), await open(second)]
@@ -492,7 +506,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         for (let height = 1; height <= 30; height++) {
           const votes = stores.map((store, i) => store.castVote(row('finalise', height, i), []).catch((error: unknown) => error))
           const outcomes = await Promise.all(votes)
-          // To be overtaken is no failure of the disk.
+          // Losing the race must not be reported as a storage error.
           for (const outcome of outcomes) expect(outcome).not.toBeInstanceOf(Error)
           const promised = outcomes.filter(outcome => (outcome as { ok?: boolean }).ok === true)
           expect(promised.length).toBeLessThanOrEqual(1)
@@ -502,13 +516,13 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(stores.flatMap(store => store.findings()).map(({ code }) => code)).toContain('key-in-use')
       })
 
-      it('two databases with one key, several promises of each under way, and restarts between: nothing that counts contradicts', async () => {
+      it('two databases with one key never accept conflicting votes, despite concurrent votes and restarts', async () => {
         const cast = fc.record({
           who: fc.nat(1),
           kind: fc.constantFrom('propose', 'notarise', 'finalise'),
           ahead: fc.nat(2),
           branch: fc.nat(1),
-          /** Turns of the event loop before it. */
+          /** Number of microtasks to wait before casting the vote. */
           later: fc.nat(3)
         })
         const step = fc.record({ casts: fc.array(cast, { minLength: 2, maxLength: 6 }), restarted: fc.constantFrom(null, null, null, 0, 1) })
@@ -532,7 +546,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
               await Promise.all(votes)
               if (restarted === null) continue
               stores[restarted] = await reopen(names[restarted]!, stores[restarted]!)
-              // A node signs anew what it finds, for its first copies may be lost.
+              // After a restart a node re-signs its stored votes, because the originals may have
+              // been lost.
               counted.push(...((await stores[restarted].load())?.votes ?? []))
             }
             for (const store of stores) await store.close()
@@ -542,7 +557,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         )
       })
 
-      it('outlives erase: the old key may come back', async () => {
+      it('survives an erase and still applies if the old key is imported again', async () => {
         const { database } = await withCopy()
         const owner = key(databases)
         const store = await open(database)
@@ -555,11 +570,11 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
     })
 
-    describe('snapshots and their chunks (T050, T053, T055)', () => {
+    describe('snapshots and their chunks', () => {
       const names = async (store: NodeStore): Promise<string[]> => (await store.chunkRoots()).sort()
       const roots = (...chunks: number[]): string[] => chunks.map(name => chunk(name).root).sort()
 
-      it('share chunks; the newest three stay, and what none of them names goes in the same step', async () => {
+      it('shares chunks between snapshots, keeps the newest three and deletes unreferenced chunks in the same commit', async () => {
         const database = fresh()
         const store = await withBlocks([1, 2, 3, 4, 5], database)
         await store.commit(batch({ final: final(5), snapshot: snapshot(1, [1, 2]) }))
@@ -574,7 +589,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await again.chunk(chunk(1).root)).toBeNull()
       })
 
-      it('one with a hole is refused, and nothing of its commit stays', async () => {
+      it('rejects the whole commit if a snapshot\'s chunk is missing', async () => {
         const store = await withBlocks([1])
         const before = await store.load()
         const refused = store.commit(batch({ blocks: [block(2)], final: final(1), snapshot: snapshot(1, [1, 2], [1]) }))
@@ -583,7 +598,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.chunkRoots()).toEqual([])
       })
 
-      it('chunks written ahead outlive a restart and another snapshot, become final with theirs, and the rest of them goes', async () => {
+      it('keeps prefetched chunks across a restart and an unrelated snapshot, and deletes the unused ones when their snapshot is committed', async () => {
         const database = fresh()
         const store = await withBlocks([1, 2, 3], database)
         await store.keepChunks([chunk(7), chunk(8)])
@@ -597,7 +612,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await again.load())?.snapshot?.chunks.get(chunk(7).root)).toEqual(chunk(7).bytes)
       })
 
-      it('keep the blocks and certificates that prove them, whatever is pruned (T054)', async () => {
+      it('never prunes the blocks and certificates that prove a retained snapshot', async () => {
         const store = await withBlocks([1, 2, 3, 4, 5, 6])
         const certificates = [1, 2, 3, 4, 5, 6].map(h => certificate('finalise', h))
         await store.commit(batch({ certificates, final: final(6), snapshot: snapshot(2) }))
@@ -605,7 +620,8 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect((await store.range(0, 10)).map(({ height }) => height)).toEqual([2, 5, 6])
         expect(await store.certificate('finalise', 2)).toEqual(certificate('finalise', 2))
         expect(await store.certificate('finalise', 3)).toBeNull()
-        // Two more, and the first is not kept any longer; nor is what proved it, once something is pruned again.
+        // Two more snapshots evict the first. The next pruning then deletes the block that proved
+        // it.
         await store.commit(batch({ blocks: [block(7), block(8)], final: final(8), snapshot: snapshot(7) }))
         await store.commit(batch({ snapshot: snapshot(8), pruneBelow: 8 }))
         expect((await store.range(0, 10)).map(({ height }) => height)).toEqual([5, 7, 8])
@@ -613,11 +629,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     describe('commit', () => {
-      it('is all or nothing', async () => {
+      it('is atomic', async () => {
         const store = await withBlocks([1])
         await store.castVote(row('notarise', 2), [])
         const before = await store.load()
-        // The last certificate cannot be kept: its bytes are no bytes. What came before it in the batch must not stay.
+        // The last certificate cannot be stored because `bytes` is a function. The earlier parts of
+        // the batch must be rolled back.
         const torn = { ...certificate('finalise', 2), bytes: (() => 0) as unknown as Uint8Array }
         const refused = store.commit(
           batch({ blocks: [block(2)], removeBlocks: [hashOf(1)], final: final(2), certificates: [certificate('notarise', 2), torn] })
@@ -626,7 +643,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.load()).toEqual(before)
       })
 
-      it('never moves final or snapshot back (S2)', async () => {
+      it('never moves the final pointer or the snapshot backwards (S2)', async () => {
         const store = await withBlocks([1, 2, 3, 4, 5])
         await store.commit(batch({ final: final(5), snapshot: snapshot(4) }))
         await store.commit(batch({ final: final(3), snapshot: snapshot(2, [1]) }))
@@ -643,7 +660,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.load()).toMatchObject({ blocks: [block(1)], certificates: [certificate('notarise', 1)] })
       })
 
-      it('what one step removes and adds stays, with its certificates', async () => {
+      it('keeps a block and its certificates if one commit both removes and adds it', async () => {
         const store = await withBlocks([1])
         await store.castVote(row('notarise', 2), [block(2)])
         const certificates = [certificate('finalise', 2)]
@@ -652,7 +669,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.block(hashOf(1))).toBeNull()
       })
 
-      it('prunes below the height asked for, and never what a start needs', async () => {
+      it('prunes below the requested height but keeps what a restart needs', async () => {
         const store = await withBlocks([1, 2, 3, 4, 5, 6])
         const certificates = [1, 2, 3, 4].map(h => certificate('finalise', h))
         await store.commit(batch({ certificates, final: final(6), pruneBelow: 6 }))
@@ -668,7 +685,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
     })
 
     describe('reading', () => {
-      it('hands out final blocks by ascending height', async () => {
+      it('returns final blocks in ascending height order', async () => {
         const store = await withBlocks([1, 2, 3, 4, 5])
         expect(await store.range(1, 10)).toEqual([])
         await store.commit(batch({ final: final(4) }))
@@ -678,7 +695,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.range(1, 0)).toEqual([])
       })
 
-      it('hands out at most RANGE_MAX_BLOCKS at once', async () => {
+      it('returns at most RANGE_MAX_BLOCKS blocks per call', async () => {
         const store = await withBlocks(Array.from({ length: RANGE_MAX_BLOCKS + 3 }, (_, i) => i + 1))
         await store.commit(batch({ final: final(RANGE_MAX_BLOCKS + 3) }))
         expect(await store.range(1, 10_000)).toHaveLength(RANGE_MAX_BLOCKS)
@@ -692,7 +709,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await store.certificate('notarise', 2)).toBeNull()
       })
 
-      it('finds final blocks by agent and meme, newest first, also after a restart and a pruning (T051)', async () => {
+      it('finds final blocks by agent or meme, newest first, including after a restart and after pruning', async () => {
         const database = fresh()
         const store = await withBlocks([1, 2, 3, 4, 5, 6, 7, 8], database)
         await store.commit(batch({ final: final(7), snapshot: snapshot(5) }))
@@ -708,21 +725,21 @@ export function storeContract(name: string, harness: StoreHarness): void {
         expect(await found('a1', 100, 10)).toEqual([])
       })
 
-      it('keeps the first state header of each epoch for ever, and the newest', async () => {
+      it('retains the first state header of every epoch and the newest header', async () => {
         const store = await withBlocks([1, 2, 3])
         const found = async (from: number, count = 10) => (await store.stateHeaders(from, count)).map(({ height }) => height)
         for (const height of [1, 2, 3, 4]) await store.commit(batch({ stateHeaders: [stateHeader(height, height < 4 ? 0 : 1)] }))
         expect(await found(0)).toEqual([1, 4])
         await store.commit(batch({ stateHeaders: [stateHeader(5, 1), stateHeader(6, 1)], final: final(3), snapshot: snapshot(3), pruneBelow: 3 }))
         expect(await found(0)).toEqual([1, 4, 6])
-        // An older one that was fetched later.
+        // Add an older header that was fetched late.
         await store.commit(batch({ stateHeaders: [stateHeader(2, 2)] }))
         expect(await found(0)).toEqual([1, 2, 4, 6])
         expect(await found(2, 2)).toEqual([2, 4])
         expect(await store.stateHeaders(4, 1)).toEqual([stateHeader(4, 1)])
       })
 
-      it('tells how much it holds', async () => {
+      it('reports its usage', async () => {
         const store = await open(fresh())
         expect(await store.usage()).toMatchObject({ kind: harness.kind, blocks: 0, lowestBlock: 0 })
         await store.commit(batch({ blocks: [block(3), block(4)] }))
@@ -730,9 +747,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
     })
 
-    it('R6, T085: without its chain it keeps the key as it lies, the genesis and every promise', async () => {
+    it('keeps the sealed key, the genesis and all vote records when the chain is discarded (R6)', async () => {
       const database = fresh()
-      // Of its own, or other tests have promised with it.
+      // Use a unique key, because other tests have already voted with the common ones.
       const [own, sealed] = [key(databases), sealedKey(databases)]
       const first = await open(database)
       await first.identity(
@@ -765,7 +782,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       expect((await after.load())?.final).toEqual(final(1))
     })
 
-    it('is a new store after erase, key included', async () => {
+    it('is empty after an erase, including its key', async () => {
       const database = fresh()
       const store = await open(database)
       await store.identity(() => key(1))
@@ -781,7 +798,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       expect((await (await reopen(database, store)).load())?.genesis).toEqual(Uint8Array.of(8))
     })
 
-    it("answers 'closed' after close", async () => {
+    it('rejects calls with \'closed\' after close', async () => {
       const store = await open(fresh())
       await store.close()
       await store.close()
@@ -790,7 +807,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
       }
     })
 
-    it('does what the model does, over random histories with restarts', async () => {
+    it('matches the reference model over random histories with restarts', async () => {
       await fc.assert(
         fc.asyncProperty(fc.array(step, { maxLength: MODEL_STEPS }), async steps => {
           const database = fresh()
@@ -809,8 +826,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
   })
 }
 
-/** Marks outside every database, as files beside them are. */
-/** Pairs that would be evidence against the one key that signed both (R5). */
+/** Returns the pairs of rows that would prove equivocation if one key signed both (R5). */
 function contradictions(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
   return rows.flatMap((a, i) =>
     rows.slice(i + 1).flatMap((b): [VoteRow, VoteRow][] => {
@@ -823,7 +839,7 @@ function contradictions(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
 }
 
 class TestMarks {
-  /** What is to be thrown instead of writing. */
+  /** If set, writes throw this error. */
   refusal: Error | null = null
   readonly #files = new Map<string, Uint8Array>()
 
@@ -910,7 +926,7 @@ async function perform(store: Stepped, step: Exclude<Step, { do: 'reopen' }>): P
   }
 }
 
-/** Few, so that snapshots of one history share some. */
+/** The set is small so that the snapshots in one history share chunks. */
 const CHUNK_NAMES = [1, 2, 3, 4]
 const heights = fc.integer({ min: 1, max: 9 })
 const branches = fc.integer({ min: 0, max: 1 })

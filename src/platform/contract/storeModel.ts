@@ -1,6 +1,7 @@
 /**
- * What a store should do, written as plainly as possible over arrays and without sharing a line with the adapters: the voting rules are
- * spelled out again here (R5, R6), so that a slip in the shared guard shows as well.
+ * A simple array-based reference model of `NodeStore`. It shares no code with the adapters and
+ * reimplements the voting rules (R5, R6), so it also catches bugs in the vote check that the
+ * adapters share.
  */
 import type { VoteOutcome, VoteRow } from '../../core/consensus/voteGuard'
 import type { CommitBatch, Stored, StoredBlock, StoredCertificate, StoredChunk, StoredSnapshot, StoredStateHeader } from '../../node/ports'

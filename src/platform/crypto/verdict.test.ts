@@ -1,7 +1,8 @@
 /**
- * One verdict on every signature in every realm: through the exact check alone, through the rule with
- * WebCrypto, with node:crypto and with no fast verifier. The right one comes from the rule itself, in
- * arithmetic of the tests' own; and no fast verifier may accept what the rule rejects.
+ * Checks that all platforms agree on every signature: the exact check alone, and the verifier with
+ * WebCrypto, with node:crypto and with no fast path. The expected result comes from the tests' own
+ * implementation of the validity rule. No fast verifier may accept a signature that the rule
+ * rejects.
  */
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -25,7 +26,11 @@ beforeAll(async () => {
   webFast = fast
 })
 
-/** Every realm's verdict on one check, which has to be this one. @returns what the fast verifiers say alone: a yes only where it is right */
+/**
+ * Asserts that every verifier returns `valid`, and that no fast verifier accepts an invalid
+ * signature.
+ * @returns the results of the fast verifiers on their own
+ */
 async function expectEverywhere(check: SignatureCheck, valid: boolean): Promise<{ node: boolean; web: boolean }> {
   const cache = () => new VerificationCache()
   const verdicts = {
@@ -41,7 +46,7 @@ async function expectEverywhere(check: SignatureCheck, valid: boolean): Promise<
   return fast
 }
 
-describe('signatures at the edges of the rule have its verdict in every realm', () => {
+describe('all verifiers agree with the validity rule on edge-case signatures', () => {
   it.each(Object.entries(ODD_SIGNATURES))('%s', async (_, { valid, make }) => {
     await fc.assert(
       fc.asyncProperty(fc.gen(), async g => {
@@ -50,14 +55,15 @@ describe('signatures at the edges of the rule have its verdict in every realm', 
         if (valid !== undefined) expect(right, 'the rule, and whoever made the signature').toBe(valid)
         await expectEverywhere(check, right)
       }),
-      // A smaller signature explains no more, and each costs some milliseconds.
+      // Skip shrinking: a smaller counterexample is no clearer, and each run takes several
+      // milliseconds.
       { numRuns: 15, endOnFailure: true }
     )
   })
 })
 
 describe('points of small order', () => {
-  it('S = 0 fits with any of the 14 encodings as key and as R; the fast verifiers refuse some of these 196', async () => {
+  it('S = 0 is valid for all 196 pairs of small-order key and R, although the fast verifiers reject some', async () => {
     expect(SMALL_ENCODINGS).toHaveLength(14)
     const refused = { node: 0, web: 0 }
     for (const publicKey of SMALL_ENCODINGS) {
@@ -71,13 +77,13 @@ describe('points of small order', () => {
     expect(refused.web).toBeGreaterThan(0)
   })
 
-  it('none of them can be registered', () => {
+  it('cannot be registered as keys', () => {
     for (const key of SMALL_ENCODINGS) expect(isAcceptableKey(key)).toBe(false)
   })
 })
 
 describe('arbitrary input', () => {
-  it('has one verdict, and no verifier throws', async () => {
+  it('is rejected by every verifier without throwing', async () => {
     const any = (length: number) =>
       fc.oneof({ weight: 4, arbitrary: fc.uint8Array({ minLength: length, maxLength: length }) }, fc.uint8Array({ maxLength: 80 }))
     await fc.assert(
@@ -88,7 +94,7 @@ describe('arbitrary input', () => {
     )
   })
 
-  it('verdicts come back in the order of the checks', async () => {
+  it('yields verdicts in the same order as the checks', async () => {
     const signer = createSigner(new Uint8Array(32).fill(9), nodeFastSign)
     const checks = Array.from({ length: 20 }, (_, i) => ({
       publicKey: signer.publicKey,
@@ -102,13 +108,13 @@ describe('arbitrary input', () => {
 })
 
 describe('fast verifiers', () => {
-  it('accept honest signatures themselves, so that the slow path stays for the odd ones', async () => {
+  it('accept ordinary signatures, so that only unusual ones take the slow path', async () => {
     const signer = createSigner(new Uint8Array(32).fill(3))
     const check = { publicKey: signer.publicKey, message: utf8('honest'), signature: signer.sign(utf8('honest')) }
     expect(await expectEverywhere(check, true)).toEqual({ node: true, web: true })
   })
 
-  it('WebCrypto is absent on an insecure origin, and is not used if it lacks Ed25519 or gives a wrong answer', async () => {
+  it('WebCrypto is not used if it is absent, lacks Ed25519 or fails the self-test', async () => {
     const real = globalThis.crypto.subtle
     const but = (change: Partial<SubtleCrypto>) =>
       ({ importKey: real.importKey.bind(real), verify: real.verify.bind(real), ...change }) as unknown as SubtleCrypto
@@ -119,7 +125,7 @@ describe('fast verifiers', () => {
     expect(await createWebCryptoFast(but({}))).not.toBeNull()
   })
 
-  it('WebCrypto imports a key once, also for checks in parallel and for a key that it refuses', async () => {
+  it('WebCrypto imports each key once, even for concurrent checks or an invalid key', async () => {
     const real = globalThis.crypto.subtle
     let imports = 0
     const counting = {
@@ -139,7 +145,7 @@ describe('fast verifiers', () => {
 })
 
 describe('nodeFastSign', () => {
-  it('gives the very bytes of the slow signer, in memory of their own', () => {
+  it('produces the same signature as the JavaScript signer, in an unshared buffer', () => {
     const secrets = fc.uint8Array({ minLength: 32, maxLength: 32 })
     fc.assert(
       fc.property(secrets, fc.uint8Array({ maxLength: 300 }), (secret, message) => {

@@ -1,32 +1,43 @@
 /**
- * WebCrypto as the fast verifier of a browser (and of Node, for the tests). It is a host's C++ code, some fifteen times as fast as the exact check in
- * JavaScript, and it only ever says yes (core/crypto/verifier.ts), so that browsers whose WebCrypto differs in edge cases still agree.
+ * The fast verifier for browsers (and for Node in tests), based on WebCrypto. This native code is
+ * about fifteen times faster than the exact check in JavaScript. Only a positive result is trusted
+ * (core/crypto/verifier.ts), so browsers still agree even if their WebCrypto implementations differ
+ * on edge cases.
  */
 import { fromHex } from '../../core/bytes'
 import type { SignatureCheck } from '../../core/crypto/ed25519'
 import { GenerationMap } from '../../core/crypto/generationMap'
 import type { AsyncFastVerifier } from '../../core/crypto/verifier'
 
-/** Eight validator sets of the largest size; an imported key is some hundred bytes. */
+/**
+ * Size of the key cache, enough for eight validator sets of the maximum size. Each imported key
+ * uses a few hundred bytes.
+ */
 const MAX_IMPORTED_KEYS = 1_024
 
 const ALGORITHM = 'Ed25519'
 
-/** RFC 8032 §7.1 TEST 2. A host is trusted with the fast path only if it accepts this, and refuses it with one bit changed. */
+/**
+ * RFC 8032 §7.1, TEST 2. WebCrypto is used only if it accepts this vector and rejects it with one
+ * bit flipped.
+ */
 const PROBE = {
   publicKey: '3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c',
   message: '72',
   signature: '92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00'
 }
 
-/** Our byte strings are never shared memory, which WebCrypto's types exclude. */
+/**
+ * WebCrypto's types exclude shared memory. The cast is safe because our byte arrays never use it.
+ */
 function source(bytes: Uint8Array): BufferSource {
   return bytes as Uint8Array<ArrayBuffer>
 }
 
 /**
- * @param subtle `crypto.subtle` of this realm; undefined on an insecure origin
- * @returns null where there is no WebCrypto, or none with a working Ed25519: the caller goes on with the slow path alone
+ * @param subtle the current realm's `crypto.subtle`, which is undefined on an insecure origin
+ * @returns null if WebCrypto is missing or has no working Ed25519, in which case the caller uses
+ *   only the exact check
  */
 export async function createWebCryptoFast(subtle: SubtleCrypto | undefined): Promise<AsyncFastVerifier | null> {
   if (!subtle) return null
@@ -37,7 +48,10 @@ export async function createWebCryptoFast(subtle: SubtleCrypto | undefined): Pro
 function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
   const keys = new GenerationMap<string, Promise<CryptoKey>>(MAX_IMPORTED_KEYS)
 
-  /** The import is kept as a promise, also a failed one: checks in parallel under one key import it once, and a bad key is not tried again. */
+  /**
+   * Caches the import's promise, even if it rejects, so that concurrent checks import a key once
+   * and an invalid key is not retried.
+   */
   function importedKey(publicKey: Uint8Array): Promise<CryptoKey> {
     const name = String.fromCharCode(...publicKey)
     let key = keys.get(name)
@@ -53,7 +67,8 @@ function fastVerifierOn(subtle: SubtleCrypto): AsyncFastVerifier {
       try {
         return await subtle.verify(ALGORITHM, await importedKey(publicKey), source(signature), source(message))
       } catch {
-        // A key that this host refuses to import, or a host failure: not a yes, so the exact check decides.
+        // WebCrypto could not import the key or failed internally. Returning false defers to the
+        // exact check.
         return false
       }
     }

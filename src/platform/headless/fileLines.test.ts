@@ -18,15 +18,15 @@ function read(text: string) {
   return [finished, next.value]
 }
 
-it('lines come whole, wherever the parts end in which the file is read', () => {
-  // Three bytes each, so that parts end within one.
+it('yields whole lines regardless of where the read chunks end', () => {
+  // The character takes three bytes, so chunk boundaries fall inside it.
   const long = '€'.repeat(800_000)
   expect(read(`a\n\n${long}\n${long}b\nend`)).toEqual([['a', '', long, `${long}b`], 'end'])
   expect(read('')).toEqual([[], ''])
   expect(read('a\n')).toEqual([['a'], ''])
 })
 
-it('a recording may be longer than the longest string', () => {
+it('reads a file that is longer than the maximum string length', () => {
   const [lines, bytes] = [19, 32 * 2 ** 20]
   expect(lines * bytes).toBeGreaterThan(constants.MAX_STRING_LENGTH)
   writeFileSync(file, '')
@@ -38,7 +38,7 @@ it('a recording may be longer than the longest string', () => {
   expect(read).toBe(lines * bytes)
 })
 
-it('a file without lines is refused before it fills the memory', () => {
+it('rejects a file without line breaks before it exhausts memory', () => {
   writeFileSync(file, '')
   truncateSync(file, 2 ** 40)
   expect(() => linesInFile(file).next()).toThrow('longer than 64 MiB')

@@ -1,13 +1,23 @@
-/** The lines of a text file, one at a time: a recording of some days is longer than a string can be, and larger than the memory of a small server. */
+/**
+ * Reads a text file line by line. A recording that spans several days exceeds both the maximum
+ * string length and the memory of a small server.
+ */
 import { closeSync, openSync, readSync } from 'node:fs'
 
-/** Bytes that are read at once: more makes nothing faster. */
+/** Bytes per read call. Larger reads are no faster. */
 const CHUNK_BYTES = 1024 * 1024
-/** The longest line, bytes: the first one of a recording holds the blocks since a snapshot, some MiB. A file without lines is something else, and must not fill the memory first. */
+/**
+ * Maximum line length, so that a file without line breaks cannot exhaust memory. The first line of
+ * a recording holds the blocks since the last snapshot and takes a few MiB.
+ */
 const MAX_LINE_BYTES = 64 * 1024 * 1024
 const LINE_FEED = 10
 
-/** @throws Error with a sentence for people, or the system's error @returns what stands behind the last line feed: nothing, or a line that was not finished */
+/**
+ * Yields each complete line of the file.
+ * @throws Error if a line is too long or the file cannot be read
+ * @returns the text after the last line feed, which is empty unless the last line is incomplete
+ */
 export function* linesInFile(path: string): Generator<string, string> {
   const file = openSync(path, 'r')
   try {

@@ -1,6 +1,9 @@
 import { createServer } from 'node:net'
 
-/** A port of this machine that is free now. libp2p would tell its own choice only after the start, which is the runtime's to do. */
+/**
+ * Finds a loopback port that is currently free. libp2p can pick one itself, but only reveals it
+ * once started, and the runtime starts the network later.
+ */
 export async function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer()

@@ -18,11 +18,11 @@
 import type { KeptKey } from '../../node/store/records'
 import type { Addition, Located, Question, Ranged } from '../../node/store/transaction'
 
-/** Digits of Number.MAX_SAFE_INTEGER in hex. */
+/** Number of hex digits in Number.MAX_SAFE_INTEGER. */
 const HEIGHT_DIGITS = 14
-/** Bytes of the number that stands before a block (its height) and a state header (its epoch). */
+/** Size of the number that prefixes a block (its height) or a state header (its epoch). */
 const NUMBER_BYTES = 8
-/** Sorts after every character of our keys. */
+/** Sorts after every character used in a key. */
 const END = '~'
 const NO_BYTES = new Uint8Array(0)
 
@@ -33,21 +33,24 @@ export interface Span {
   gte: string
   lt: string
 }
-/** All keys that begin so. */
+/** Returns the range of all keys that start with `prefix`. */
 export const under = (prefix: string): Span => ({ gte: prefix, lt: prefix + END })
-/** Keys whose height, behind the prefix, is in the range. */
+/**
+ * Returns the range of keys that consist of `prefix` followed by a height from `from` to `to`,
+ * inclusive.
+ */
 const heightsUnder = (prefix: string, from: number, to: number): Span => ({
   gte: prefix + digits(from),
   lt: Number.isFinite(to) ? `${prefix}${digits(to)}/${END}` : prefix + END
 })
 
-/** Where the rows of a range are listed. */
+/** Returns the key range to scan for a range query. */
 export function listOf({ range, from = 0, to = Infinity, of }: Extract<Question, { range: unknown }>): Span {
   if (of !== undefined) return heightsUnder(typeof of === 'string' ? `t/${of}/` : `f/${digits(of)}/`, from, to)
   return heightsUnder({ blocks: 'h/', certificates: 'c/', votes: 'v/', snapshots: 'n/', stateHeaders: 'e/' }[range], from, to)
 }
 
-/** Every key that a row has, its own first. */
+/** Returns all keys of a row: the primary key first, then its index keys. */
 export function keysOf({ table, row }: Located): string[] {
   switch (table) {
     case 'meta':
@@ -69,7 +72,7 @@ export function keysOf({ table, row }: Located): string[] {
   }
 }
 
-/** What stands under the row's own key. */
+/** Encodes the value stored under the row's primary key. */
 function valueOf({ table, row }: Addition): Uint8Array {
   switch (table) {
     case 'meta':
@@ -96,8 +99,8 @@ export function entriesOf(addition: Addition): [key: string, value: Uint8Array][
   return [[own!, valueOf(addition)], ...others.map((key): [string, Uint8Array] => [key, key.startsWith('u/') ? listed : NO_BYTES])]
 }
 
-// What is read back may be torn: whoever asked checks it, and takes null or a missing field for
-// damage.
+// Stored values may be corrupt. The caller validates what the decoders return and treats null or a
+// missing field as damage.
 
 export function decodeMeta(name: string, value: Uint8Array): unknown {
   if (name === 'genesis') return plain(value)
@@ -109,16 +112,16 @@ export function decodeBlock(hash: string, value: Uint8Array, subjects: Uint8Arra
   return split && { hash, height: split.number, bytes: split.bytes, subjects: subjectsIn(subjects) }
 }
 
-/** Most blocks touch nobody, and have no list. */
+/** Decodes a block's subject list. Most blocks have no subjects and therefore no stored list. */
 export const subjectsIn = (value: Uint8Array | undefined): string[] => (value === undefined ? [] : (parse(value) as string[]))
 
-/** From a key of the list by height. */
+/** Parses a key of the block index by height, `h/<height>/<hash>`. */
 export function placeOf(key: string): { height: number; hash: string } {
   const [, at, hash = ''] = key.split('/')
   return { height: numberIn(at), hash }
 }
 
-/** Of a list that holds the rows themselves. */
+/** Decodes a row of a table that stores its rows directly under keys ordered by height. */
 export function decodeRow(table: Exclude<Ranged, 'blocks'>, key: string, value: Uint8Array): unknown {
   const [, at, kind, hash, parent] = key.split('/')
   const height = numberIn(at)
@@ -132,10 +135,13 @@ export function decodeRow(table: Exclude<Ranged, 'blocks'>, key: string, value: 
   return { ...snapshot, height, manifest: bytesOf(snapshot.manifest, 'base64') }
 }
 
-/** LevelDB hands out Node's `Buffer`, whose `slice` shares memory; nobody else should meet one. */
+/**
+ * Copies bytes into a plain `Uint8Array`. LevelDB returns Node's `Buffer`, whose `slice` shares
+ * memory, so a `Buffer` must not leave this adapter.
+ */
 export const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes)
 
-/** A number as u64, then the bytes. */
+/** Encodes `number` as a u64, followed by `bytes`. */
 function withNumber(number: number, bytes: Uint8Array): Uint8Array {
   const value = new Uint8Array(NUMBER_BYTES + bytes.length)
   new DataView(value.buffer).setBigUint64(0, BigInt(number))
@@ -161,7 +167,7 @@ function keyFromText(text: unknown): unknown {
 
 export const json = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))
 
-/** @returns null for what is no JSON */
+/** @returns null if the value is not valid JSON */
 export function parse(value: Uint8Array): unknown {
   try {
     return JSON.parse(new TextDecoder().decode(value)) as unknown

@@ -28,7 +28,7 @@ storeContract('LevelDB', {
   kind: 'disk'
 })
 
-/** Commits height after height, and says so only after the promise. */
+/** Commits one height after another and prints each height once its commit has resolved. */
 const WRITER = `
   import { openLevelStore } from '${new URL('levelStore.ts', import.meta.url).href}'
   const store = await openLevelStore(process.argv[1], null)
@@ -43,7 +43,7 @@ const WRITER = `
 `
 
 describe('LevelStore', () => {
-  it('survives kill -9 in the middle of writing: all that was promised is there, nothing is half there', async () => {
+  it('keeps every acknowledged write and no partial write after kill -9', async () => {
     const directory = join(root, 'killed')
     const writer = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', WRITER, directory], { stdio: ['ignore', 'pipe', 'inherit'] })
     let promised = 0
@@ -57,7 +57,7 @@ describe('LevelStore', () => {
     const final = stored?.final.height ?? 0
     expect(final).toBeGreaterThanOrEqual(promised)
     expect(stored?.certificates.map(certificate => certificate.height)).toEqual(Array.from({ length: final }, (_, i) => i + 1))
-    // A vote with its block may have been cast for the next height; nothing else may be there.
+    // The only extra data allowed is a vote for the next height and its block.
     const votes = stored?.votes ?? []
     expect(votes.every(vote => vote.height === final + 1)).toBe(true)
     expect(stored?.blocks).toHaveLength(final + votes.length)
@@ -65,7 +65,7 @@ describe('LevelStore', () => {
     await store.close()
   })
 
-  it('knows how many blocks it has without reading their keys, and counts them once where an earlier release has written no number', async () => {
+  it('reports the block count without scanning keys, and counts once if an earlier release stored no count', async () => {
     const directory = join(root, 'counted')
     const block = (height: number, name = 'aa') => ({ hash: `${name}0${height}`, height, bytes: Uint8Array.of(height), subjects: [] })
     const first = await openLevelStore(directory, null)
@@ -87,20 +87,20 @@ describe('LevelStore', () => {
     await second.close()
   })
 
-  it('keeps the secret key from other users of the machine', async () => {
+  it('denies other users of the machine access to the directory that holds the secret key', async () => {
     const directory = join(root, 'private')
     const store = await openLevelStore(directory, null)
     await store.close()
     expect((await stat(directory)).mode & 0o077).toBe(0)
   })
 
-  it('says what to do when the directory cannot be used', async () => {
+  it('suggests --data when the directory cannot be used', async () => {
     const file = join(root, 'a-file')
     await writeFile(file, '')
     await expect(openLevelStore(file, null)).rejects.toMatchObject({ code: 'denied', message: expect.stringContaining('--data') })
   })
 
-  it('puts a chain that is let go aside, for whoever needs it', async () => {
+  it('moves a discarded chain aside instead of deleting it', async () => {
     const directory = join(root, 'archive')
     const store = await openLevelStore(directory, null)
     await store.init(Uint8Array.of(7))
@@ -113,14 +113,14 @@ describe('LevelStore', () => {
     const old = await openLevelStore(join(root, aside!, 'archive'), null)
     expect((await old.load())?.blocks).toEqual([block])
     await old.close()
-    // A power cut in the middle of it: what takes the old one's place is complete already.
+    // Simulate a crash between the two renames, when the replacement is already complete.
     await rename(directory, `${directory}-new`)
     const again = await openLevelStore(directory, null)
     expect(await again.load(), 'the network that it belongs to').toMatchObject({ genesis: Uint8Array.of(7) })
     await again.close()
   })
 
-  it("answers 'damaged' when its files are not what LevelDB wrote", async () => {
+  it('fails with \'damaged\' when the LevelDB files are corrupt', async () => {
     const directory = join(root, 'damaged')
     const store = await openLevelStore(directory, null)
     await store.close()

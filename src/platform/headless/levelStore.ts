@@ -1,10 +1,10 @@
 /**
- * The headless server's `NodeStore`: one LevelDB directory.
+ * The server's `NodeStore`, kept in one LevelDB directory.
  *
- * What a step changes is one write batch with `sync: true`: after a kill or a power cut all of it
- * is there or none. LevelDB has no transactions that read and write, so inside the process a mutex
- * makes read-decide-write one step, and across processes LevelDB's own lock lets only one hold the
- * directory.
+ * Each transaction is written as one batch with `sync: true`, so it is atomic even if the process
+ * is killed or the power fails. LevelDB has no read-write transactions. Within the process, a mutex
+ * makes each read-modify-write atomic; between processes, LevelDB's lock allows only one to open
+ * the directory.
  */
 import { existsSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, readdir, rename, rm, stat, statfs } from 'node:fs/promises'
@@ -20,21 +20,23 @@ import { freshWriter } from '../freshWriter'
 import { decodeBlock, decodeMeta, decodeRow, entriesOf, json, keysOf, listOf, parse, placeOf, plain, subjectsIn, under } from './levelRows'
 import { Mutex } from './mutex'
 
-/** Raised when keys change their meaning; `migrate` then moves what older servers wrote. */
+/** Increment this when the meaning of a key changes, and make `migrate` convert the older data. */
 const FORMAT_VERSION = 2
 
-/** First letters of all keys that peers have the contents of, too. */
+/** First letters of the keys that hold chain data, which can be fetched again from peers. */
 const CHAIN = 'abcefhkntu'.split('')
 
-/** How many blocks are here. Counting their keys would take a busy server longer every week. */
+/** Stores the number of blocks, because counting their keys gets slower as the chain grows. */
 const BLOCK_COUNT = 'm/blocks'
-/** Of this chain, and not of the agent: what stays without its chain is everything else under `m/`. */
+/**
+ * The `m/` keys that describe the chain. All other `m/` keys are kept when the chain is discarded.
+ */
 const OF_CHAIN = ['m/final', BLOCK_COUNT]
 
-/** Keys that are read at once where all have to be counted: more would be memory for nothing. */
+/** Number of keys read per call when counting blocks. Larger batches would only waste memory. */
 const KEYS_AT_ONCE = 1000
 
-/** Where the database is made that takes this one's place. */
+/** Returns the directory in which a replacement database is built. */
 const successorOf = (directory: string): string => `${directory}-new`
 
 type Level = ClassicLevel<string, Uint8Array>
@@ -45,14 +47,15 @@ const put = (key: string, value: Uint8Array): Operation => ({ type: 'put', key, 
 const del = (key: string): Operation => ({ type: 'del', key })
 
 /**
- * Opens the directory, making it when it is not there.
- * @param openMark the place of marks, beside the directory: null when this store has none, by
- * design
- * @throws StoreError 'denied' (another process holds it, or no permission), 'damaged', 'full',
- * 'unavailable' (written by a newer server)
+ * Opens the store in `directory`, creating the directory if necessary.
+ * @param openWatermark opens the signing watermark, which is stored outside the directory; null if
+ *   this store deliberately has none
+ * @throws StoreError 'denied' (in use by another process, or no permission), 'damaged', 'full' or
+ *   'unavailable' (written by a newer server)
  */
 export async function openLevelStore(directory: string, openMark: OpenMark | null): Promise<NodeStore> {
-  // A power cut between two renames: what was to take its place is complete, and has the key.
+  // Recover from a crash between the two renames in `moveAside`. The replacement is complete and
+  // holds the key.
   if (!existsSync(directory) && existsSync(successorOf(directory))) await rename(successorOf(directory), directory)
   const medium = new LevelMedium(directory)
   await medium.open()
@@ -71,14 +74,16 @@ class LevelMedium implements Medium {
 
   async open(): Promise<void> {
     try {
-      // The agent's secret key is in there.
+      // The directory holds the agent's secret key, so only its owner may access it.
       await mkdir(this.directory, { recursive: true, mode: 0o700 })
-      // LevelDB opens by itself and may have been faster, with the umask's bits.
+      // LevelDB opens automatically and may already have created the directory with default
+      // permissions.
       await chmod(this.directory, 0o700)
       await this.db.open()
       await this.migrate()
       this.blockCount = await this.countBlocks()
-      // Begun and not finished: whoever puts this directory away later must not find it.
+      // Delete an unfinished replacement. Otherwise it would be adopted if an operator later moved
+      // this directory away.
       await rm(successorOf(this.directory), { recursive: true, force: true }).catch(() => undefined)
     } catch (error) {
       await this.db.close().catch(() => undefined)
@@ -87,8 +92,9 @@ class LevelMedium implements Medium {
   }
 
   /**
-   * Version 1 kept one snapshot as a whole, never pruned, and counted no promises. Its snapshot
-   * goes: all blocks are there to start from. Each vote was a promise.
+   * Upgrades a version 1 database. Version 1 stored one unchunked snapshot, never pruned and did
+   * not count signing records. The snapshot can be deleted because all blocks are still present,
+   * and the count starts at the number of stored votes.
    */
   private async migrate(): Promise<void> {
     const kept = await this.db.get('m/version')
@@ -149,7 +155,10 @@ class LevelMedium implements Medium {
     this.blockCount += more
   }
 
-  /** By how many blocks there are more afterwards: a vote writes its block, and the commit after it writes the same one. */
+  /**
+   * Returns the change in the number of blocks. Blocks that already exist must not be counted
+   * twice: a vote writes its block, and the following commit writes it again.
+   */
   private async growth(gone: readonly string[], added: readonly string[]): Promise<number> {
     const isBlock = (key: string): boolean => key.startsWith('h/')
     const after = new Set(added.filter(isBlock))
@@ -158,7 +167,10 @@ class LevelMedium implements Medium {
     return after.size - (await this.db.getMany(touched)).filter(value => value !== undefined).length
   }
 
-  /** Only a database of an earlier release, or one that has lost its chain, has no number yet. */
+  /**
+   * Reads the stored block count. Falls back to counting keys if there is none, as in a database
+   * from an earlier release or one whose chain was discarded.
+   */
   private async countBlocks(): Promise<number> {
     const kept = await this.db.get(BLOCK_COUNT)
     if (kept !== undefined) return Number(parse(kept))
@@ -193,13 +205,14 @@ class LevelMedium implements Medium {
   }
 
   /**
-   * A server may be the archive of its room: where there is room beside it, the old database is put
-   * aside as it is, and what stays goes on in a new one.
+   * Discards the chain. The server may be its room's only archive, so if possible the old database
+   * is moved aside intact and the data to keep is copied to a new one.
    */
   forgetChain(): Promise<void> {
     return this.alone(async () => {
       if (await this.putAside()) return
-      // The mark goes first: a start that finds only some of the rest lets go of it again.
+      // Delete the final pointer first. If the rest is only partly deleted, the next start discards
+      // the chain again.
       await this.batch(OF_CHAIN.map(del))
       this.blockCount = 0
       for (const letter of CHAIN) await this.db.clear(under(`${letter}/`))
@@ -207,8 +220,10 @@ class LevelMedium implements Medium {
   }
 
   /**
-   * @returns false: nothing has changed, for the folder around it takes no files, or is another
-   * disk
+   * Moves the database aside and replaces it with one that holds only the votes and the metadata
+   * that is not about the chain.
+   * @returns false, with nothing changed, if the parent directory is not writable or is on another
+   *   file system
    */
   private async putAside(): Promise<boolean> {
     const next = successorOf(this.directory)
@@ -260,7 +275,7 @@ class LevelMedium implements Medium {
     })
   }
 
-  /** A write that was promised is finished first. */
+  /** Waits for queued writes to finish before closing. */
   async close(): Promise<void> {
     await this.alone(() => this.db.close()).catch(() => undefined)
   }
@@ -280,13 +295,13 @@ class LevelMedium implements Medium {
   }
 }
 
-/** What stands behind the last stroke: a hash, or a height. */
+/** Returns the part of a key after the last slash, which is a hash or a height. */
 const lastOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1)
 
 async function diskUsage(directory: string): Promise<{ usedBytes: number | null; quotaBytes: number | null }> {
   try {
     const names = await readdir(directory)
-    // LevelDB removes files as it compacts: one that is gone counts nothing.
+    // Compaction may delete a file after it was listed. Such a file counts as 0 bytes.
     const sizes = await Promise.all(
       names.map(name =>
         stat(join(directory, name)).then(
@@ -303,7 +318,10 @@ async function diskUsage(directory: string): Promise<{ usedBytes: number | null;
   }
 }
 
-/** LevelDB wraps the cause of a failed open in an error of its own. */
+/**
+ * Converts any error to a `StoreError`. Also checks `cause`, because LevelDB wraps the reason for a
+ * failed open in its own error.
+ */
 function toStoreError(error: unknown, directory: string): StoreError {
   if (error instanceof StoreError) return error
   const { code, message, cause } = Object(error) as { code?: string; message?: string; cause?: { code?: string; message?: string } }

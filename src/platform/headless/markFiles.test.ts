@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { marksInFolder } from './markFiles'
 
-/** What has been opened, and what syncing a folder answers. */
+/** The handles opened so far, and the error code with which syncing a folder fails. */
 const disk = vi.hoisted(() => ({ opened: [] as Files.FileHandle[], code: '' }))
 vi.mock('node:fs/promises', async importOriginal => {
   const real = await importOriginal<typeof Files>()
@@ -28,10 +28,10 @@ beforeEach(() => {
 })
 
 const openMark = (name: string) => marksInFolder(folder, () => name)(Uint8Array.of(1), { secretKey: new Uint8Array(32), name: 'Ada' }, 1)
-/** A handle that was closed has no number any more. */
+/** A closed handle has the file descriptor -1. */
 const leftOpen = () => disk.opened.filter(({ fd }) => fd !== -1).length
 
-it('R6: a mark is made where folders cannot be synced, as on Windows, and only its own file stays open', async () => {
+it('creates the watermark file where folders cannot be synced, as on Windows, and keeps only that file open (R6)', async () => {
   disk.code = 'EPERM'
   const mark = await openMark('windows')
   expect([disk.opened.length, leftOpen()]).toEqual([2, 1])
@@ -39,7 +39,7 @@ it('R6: a mark is made where folders cannot be synced, as on Windows, and only i
   expect(leftOpen()).toBe(0)
 })
 
-it('R6: without a disk that takes it there is no mark, and nothing stays open', async () => {
+it('fails with \'denied\' on an I/O error and leaves no file open (R6)', async () => {
   disk.code = 'EIO'
   await expect(openMark('broken')).rejects.toMatchObject({ code: 'denied' })
   expect([disk.opened.length, leftOpen()]).toEqual([2, 0])

@@ -1,4 +1,7 @@
-/** Marks of keys (R6) as small files beside the database's directory: a backup of the one does not bring back the other. */
+/**
+ * Stores each key's signing watermark (R6) in a small file outside the database directory, so that
+ * restoring a database backup does not roll the watermark back.
+ */
 import { mkdir, open } from 'node:fs/promises'
 import type { FileHandle } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -7,10 +10,13 @@ import type { Identity } from '../../node/ports'
 import { MarkKeeper } from '../../node/store/promiseMark'
 import type { MarkMedium, OpenMark } from '../../node/store/promiseMark'
 
-/** Two records in two sectors; whatever else stands there is not ours. */
+/** A watermark file holds two records in two disk sectors. Any further bytes are ignored. */
 const FILE_BYTES = 1024
 
-/** @param nameOf the mark's file: one for each key in each network */
+/**
+ * @param fileNameOf returns the name of the watermark file, which must be unique per key and
+ *   network
+ */
 export function marksInFolder(folder: string, nameOf: (genesis: Uint8Array, identity: Identity) => string): OpenMark {
   return async (genesis, identity, writer) => {
     const path = join(folder, nameOf(genesis, identity))
@@ -26,7 +32,10 @@ export function marksInFolder(folder: string, nameOf: (genesis: Uint8Array, iden
   }
 }
 
-/** A file that is new is made known to the disk, name and all. */
+/**
+ * Opens the file, creating it if necessary. After creating it, syncs the folder so that the
+ * directory entry survives a crash.
+ */
 async function openWhole(path: string): Promise<FileHandle> {
   try {
     return await open(path, 'r+')
@@ -43,7 +52,10 @@ async function openWhole(path: string): Promise<FileHandle> {
   }
 }
 
-/** Windows and some network disks sync no folders: there the name is as safe as the system makes it. */
+/**
+ * Errors with which Windows and some network file systems reject syncing a folder. There the
+ * directory entry is only as durable as the system makes it.
+ */
 const CANNOT_SYNC = ['EPERM', 'EINVAL', 'EBADF', 'EISDIR']
 
 async function syncFolder(path: string): Promise<void> {
@@ -57,7 +69,7 @@ async function syncFolder(path: string): Promise<void> {
   }
 }
 
-/** One process holds the database, and with it the marks: no lock is needed. */
+/** Needs no lock, because only the process that holds the database accesses its watermarks. */
 class MarkFile implements MarkMedium {
   constructor(private readonly file: FileHandle) {}
 

@@ -1,6 +1,9 @@
-/** One thing at a time, in the order of arrival. */
+/** An asynchronous mutex that runs tasks one at a time, in arrival order. */
 
-/** More waiting writes than this mean that the disk hangs; refusing is better than an ever longer queue. A node has a handful. */
+/**
+ * Limit on queued tasks. A node normally has only a few, so reaching the limit means that the disk
+ * has hung, and failing is better than queueing without bound.
+ */
 const MAX_WAITING = 1_024
 
 export class Mutex {
@@ -8,8 +11,9 @@ export class Mutex {
   private waiting = 0
 
   /**
-   * Runs `work` when all earlier work has settled.
-   * @param refuse makes the error when MAX_WAITING are waiting already
+   * Runs `work` once all earlier tasks have settled.
+   * @param createOverloadError creates the error to reject with if MAX_WAITING tasks are already
+   *   queued
    */
   run<T>(work: () => Promise<T>, refuse: () => Error): Promise<T> {
     if (this.waiting >= MAX_WAITING) return Promise.reject(refuse())

@@ -1,12 +1,18 @@
-/** A worker thread of Node as the compute thread of a server (core/crypto/computeThread.ts). */
+/**
+ * Adapts a Node worker thread for use as the server's compute thread
+ * (core/crypto/computeThread.ts).
+ */
 import { Worker } from 'node:worker_threads'
 import type { Thread, ThreadEvents } from '../../core/crypto/computeThread'
 
-/** @param entry the thread's first file. @returns begins the thread */
+/**
+ * @param entry the thread's entry module
+ * @returns a function that starts the thread
+ */
 export function nodeThread(entry: URL): (events: ThreadEvents) => Thread {
   return events => {
     const worker = new Worker(entry)
-    // The process may end while the thread has nothing to do.
+    // An idle thread must not keep the process alive.
     worker.unref()
     worker.on('message', (verdicts: Uint8Array) => events.answered(verdicts))
     worker.on('error', () => events.failed())

@@ -1,6 +1,6 @@
 /**
- * What libp2p expects of its platform and Node 20 does not have. Import this file before anything of libp2p; it changes nothing in an
- * environment that has them (Node 22 and later).
+ * Polyfills the APIs that libp2p needs and Node 20 lacks. Import this file before any libp2p
+ * module. It has no effect on Node 22 and later.
  */
 import { WebSocket } from 'ws'
 import '../withResolvers'

@@ -12,39 +12,52 @@ import { throughRelays } from '../libp2p/tabNode'
 import { freePort } from './freePort'
 import { isOwnAddress } from './ownAddress'
 
-/** Only the server in front of us connects to it; the outside never does. */
+/**
+ * The relay listens on loopback only, because all outside connections arrive through the front
+ * server.
+ */
 const LOOPBACK = '127.0.0.1'
-/** All peers come through that server, so libp2p's limit of new connections per host and second is one for the whole room. */
+/**
+ * All peers connect through the front server, so libp2p's per-host limit on new connections applies
+ * to the whole room.
+ */
 const MAX_INBOUND_PER_SECOND = MAX_RESERVATIONS
 
 export interface RelayNodeInit {
-  /** Ed25519 seed, 32 bytes. */
+  /** The 32-byte Ed25519 secret key. */
   secretKey: Uint8Array
   networkId: string
-  /** TCP port of the WebSocket listener on loopback; 0 takes any that is free. */
+  /** TCP port of the WebSocket listener on loopback, or 0 for any free port. */
   listenPort: number
-  /** The multiaddrs under which tabs reach the server in front, without `/p2p/…`. */
+  /** The multiaddrs at which tabs reach the front server, without `/p2p/…`. */
   announce: string[]
-  /** Multiaddrs of other servers' relays, whose room this is, too; left out: none. */
+  /** Multiaddrs of the relays of other servers in the same room. Defaults to none. */
   relays?: readonly string[]
-  /** Whether the front server's connection from this source port carries a client on this machine. */
+  /**
+   * Whether the front server's connection from this source port carries a client on this machine.
+   */
   isLocalPort?: ((port: number) => boolean) | undefined
 }
 
 export interface RelayNode {
   network: Network
-  /** Where the server in front hands its upgraded sockets to. */
+  /** The port to which the front server forwards upgraded WebSocket connections. */
   listenPort: number
-  /** Multiaddr of the listener itself, with the peer id: what a peer on the same machine may dial. */
+  /**
+   * The listener's own multiaddr, including the peer id. Peers on the same machine can dial it
+   * directly.
+   */
   localAddress: string
 }
 
 /**
- * A node that relays for tabs, tells them of each other, and takes part in gossip and requests like every peer. It listens from
- * `network.start` on, which rejects when the port is taken.
+ * Creates a libp2p node that relays traffic for tabs, helps them discover each other, and takes
+ * part in gossip and requests like any other peer. It starts listening in `network.start`, which
+ * rejects if the port is in use.
  */
 export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode> {
-  // libp2p listens once per relayed stream to the end of its reservation; Node takes more than ten for a leak and says so.
+  // libp2p adds one listener per relayed stream for the end of its reservation, and Node warns of a
+  // leak above ten listeners.
   setMaxListeners(MAX_RELAYED_STREAMS)
   const listenPort = init.listenPort === 0 ? await freePort() : init.listenPort
   const { relays = [] } = init
@@ -65,7 +78,8 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
       relay: circuitRelayServer({
         maxInboundHopStreams: MAX_RELAYED_STREAMS,
         maxOutboundStopStreams: MAX_RELAYED_STREAMS,
-        // Where WebRTC is blocked the relayed link is the link: it must not end after 128 KiB or two minutes.
+        // Where WebRTC is blocked, the relayed link is the only link, so the default limit of 128
+        // KiB or two minutes must not apply.
         reservations: { maxReservations: MAX_RESERVATIONS, applyDefaultLimit: false }
       })
     }
@@ -82,7 +96,10 @@ export async function createRelayNetwork(init: RelayNodeInit): Promise<RelayNode
   return { network, listenPort, localAddress: `/ip4/${LOOPBACK}/tcp/${listenPort}/ws/p2p/${network.peerId}` }
 }
 
-/** Clients all arrive from loopback through the front server, so only their port tells them apart. */
+/**
+ * Whether the peer is on this machine. All clients arrive from loopback through the front server,
+ * so only the source port distinguishes them.
+ */
 function isLocal(connection: Connection, { isLocalPort }: RelayNodeInit): boolean {
   const [host, port] = connection.remoteAddr.getComponents()
   const isClient = connection.direction === 'inbound' && transportOf(connection) === 'websocket'

@@ -1,4 +1,7 @@
-/** Waits that double with each failure and end with a success. One per thing that may fail. */
+/**
+ * Exponential backoff for one operation. The delay doubles with each failure and is reset by a
+ * success.
+ */
 export class Backoff {
   #failures = 0
   #notBefore = 0
@@ -8,12 +11,12 @@ export class Backoff {
     readonly maxMs: number
   ) {}
 
-  /** May it be tried again? */
+  /** Whether the operation may be tried again. */
   ready(now: number): boolean {
     return now >= this.#notBefore
   }
 
-  /** Up to a quarter is added at random, so that all who failed together do not come back together. */
+  /** Adds up to 25 % of random jitter, so that nodes that failed together do not retry together. */
   failed(now: number): void {
     const wait = Math.min(this.maxMs, this.minMs * 2 ** this.#failures)
     this.#failures++

@@ -25,7 +25,7 @@ async function countLookups(connectionManager) {
   return lookup.mock.calls.length
 }
 
-it('does not look up a /dnsaddr address, as libp2p would by default', async () => {
+it('does not resolve a /dnsaddr address, unlike the libp2p default', async () => {
   expect(await countLookups({})).toBe(0)
   expect(await countLookups({ resolvers: undefined })).toBeGreaterThan(0)
 })

@@ -14,10 +14,13 @@ import { DIAL_TIMEOUT_MS } from './limits'
 import { Penalties } from './penalties'
 import { wholeSends } from './wholeSends'
 
-/** Exactly the services that the adapter calls by name. */
+/** The services that the adapter accesses by name. */
 type NodeServices = { identify: Identify; ping: unknown; pubsub: GossipSub }
 
-/** A libp2p node that is not started yet, with what Libp2pNetwork needs to steer it. */
+/**
+ * A libp2p node that has not been started, with the components that `Libp2pNetwork` needs to
+ * control it.
+ */
 export interface NodeParts {
   libp2p: Libp2p<NodeServices>
   gate: GossipGate
@@ -25,23 +28,26 @@ export interface NodeParts {
 }
 
 export interface NodeInit {
-  /** Ed25519 seed, 32 bytes; the agent's own key, so that its peer id names the agent. */
+  /** The agent's 32-byte Ed25519 secret key, so that the peer id identifies the agent. */
   secretKey: Uint8Array
   networkId: string
   listen: string[]
-  /** Outer addresses, when they differ from those listened on. */
+  /** Public addresses to advertise, if they differ from the listen addresses. */
   announce: string[]
   transports: NonNullable<Libp2pOptions['transports']>
   gater: NonNullable<Libp2pOptions['connectionGater']>
   connectionManager: NonNullable<Libp2pOptions['connectionManager']>
-  /** Further services by name, such as the relay server. */
+  /** Additional services by name, such as the relay server. */
   services: NonNullable<Libp2pOptions['services']>
 }
 
-/** Every node of ours goes by the Ed25519 key of its agent. */
+/** Every Quorumble node uses its agent's Ed25519 key as its libp2p identity. */
 const isForeign = (peer: { type: string }): boolean => peer.type !== 'Ed25519'
 
-/** The part of a libp2p node that tabs and headless nodes share. Rejects if the seed is not 32 bytes. */
+/**
+ * Creates a libp2p node with the configuration that tabs and servers share.
+ * @throws if the secret key is not 32 bytes long
+ */
 export async function createNode(init: NodeInit): Promise<NodeParts> {
   const gate = new GossipGate()
   const penalties = new Penalties()
@@ -53,11 +59,14 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
     transports: init.transports,
     connectionEncrypters: [wholeSends(noise())],
     streamMuxers: [yamux()],
-    // An id that names no such key could say that it is anybody (node/peerIds.ts).
+    // A peer whose id contains no Ed25519 key could claim to be any agent (see node/peerIds.ts).
     connectionGater: { ...init.gater, denyInboundEncryptedConnection: isForeign, denyOutboundEncryptedConnection: isForeign },
-    // Redialling is ours: RelayKeeper and LinkKeeper know what is worth it.
-    // No resolvers: a peer that names `/dnsaddr/…` as its address would make a browser ask public name services, which then know who is here.
-    // A handshake has one limit on both sides; libp2p's own, for an address and for who is dialled, would end it before.
+    // Automatic reconnection is off, because `RelayManager` and `LinkManager` decide what to
+    // redial.
+    // There are no resolvers, because a peer that advertises `/dnsaddr/…` could make the browser
+    // query public DNS services and so reveal who is in the room.
+    // Both sides of a handshake use the same timeout. libp2p's defaults for dialling an address and
+    // for inbound upgrades would end it sooner.
     connectionManager: {
       reconnectRetries: 0,
       resolvers: {},
@@ -65,7 +74,7 @@ export async function createNode(init: NodeInit): Promise<NodeParts> {
       inboundUpgradeTimeout: DIAL_TIMEOUT_MS,
       ...init.connectionManager
     },
-    // It would ping every link at every interval (pulse.ts).
+    // libp2p's monitor would ping every link at every interval. `LivenessMonitor` pings less often.
     connectionMonitor: { enabled: false },
     services: { ...init.services, identify: identify({ runOnConnectionOpen: true }), ping: ping({ runOnLimitedConnection: true }), pubsub: gate.guard(pubsub) }
   })

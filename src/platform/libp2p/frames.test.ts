@@ -3,20 +3,20 @@ import { expect, it } from 'vitest'
 import { writeFrame } from './frames'
 import { SEND_CHUNK_BYTES } from './limits'
 
-/** The other side reads nothing until somebody says so. */
+/** A stream that always signals backpressure. The test dispatches its 'drain' events. */
 class Unread extends EventTarget {
   sent = 0
   send(): boolean {
     this.sent++
     return false
   }
-  /** As libp2p's own: once it was right to wait, it never is again. */
+  /** Resolves immediately, as libp2p's `onDrain` does after the first drain. */
   onDrain = async (): Promise<void> => undefined
 }
 
 const settled = (): Promise<void> => new Promise(resolve => setTimeout(resolve))
 
-it('hands over one piece each time that the other side has read, however often', async () => {
+it('writes exactly one chunk per drain event', async () => {
   const stream = new Unread()
   const written = writeFrame(stream as unknown as Stream, 1, new Uint8Array(4 * SEND_CHUNK_BYTES - 5), new AbortController().signal)
   for (let pieces = 1; pieces <= 4; pieces++) {
@@ -27,7 +27,7 @@ it('hands over one piece each time that the other side has read, however often',
   await written
 })
 
-it('gives up when its time is over, and when the stream ends', async () => {
+it('rejects a blocked write when its signal aborts or the stream closes', async () => {
   const [late, ended] = [new Unread(), new Unread()]
   const time = new AbortController()
   const given = [

@@ -1,7 +1,10 @@
 import type { Stream } from '@libp2p/interface'
 import { SEND_CHUNK_BYTES } from './limits'
 
-/** A frame is a kind (one byte), the length of its body (unsigned 32 bit, big-endian) and the body. */
+/**
+ * A frame consists of its kind (one byte), the length of its body (uint32, big-endian) and the
+ * body.
+ */
 const HEADER_BYTES = 5
 
 export interface Frame {
@@ -9,7 +12,7 @@ export interface Frame {
   body: Uint8Array
 }
 
-/** The other side announced a body larger than allowed. */
+/** Thrown when the peer announces a body that exceeds the limit. */
 export class FrameTooLargeError extends Error {
   constructor(readonly length: number) {
     super(`a frame of ${length} bytes is above the limit`)
@@ -17,8 +20,9 @@ export class FrameTooLargeError extends Error {
 }
 
 /**
- * The frames of a stream, in order, until the other side closes its half. Rejects with FrameTooLargeError, or with the stream's own
- * error when it is reset. A body that is never completed ends the sequence without a frame.
+ * Yields the frames of a stream in order until the peer closes its side. An incomplete last frame
+ * is dropped.
+ * @throws FrameTooLargeError, or the stream's own error if it is reset
  */
 export async function* readFrames(stream: Stream, maxBodyBytes: number): AsyncGenerator<Frame, void, undefined> {
   let chunks: Uint8Array[] = []
@@ -40,7 +44,7 @@ export async function* readFrames(stream: Stream, maxBodyBytes: number): AsyncGe
   }
 }
 
-/** Hands a frame to the stream, waiting whenever the other side reads slower than we write. */
+/** Writes a frame in chunks, waiting whenever the stream signals backpressure. */
 export async function writeFrame(stream: Stream, kind: number, body: Uint8Array, signal: AbortSignal): Promise<void> {
   const bytes = new Uint8Array(HEADER_BYTES + body.length)
   bytes[0] = kind
@@ -52,7 +56,11 @@ export async function writeFrame(stream: Stream, kind: number, body: Uint8Array,
   }
 }
 
-/** The stream's own `onDrain` waits once, and from then on resolves at once. Rejects when the stream ends, or on `signal`. */
+/**
+ * Waits for the stream's next 'drain' event. The stream's own `onDrain` cannot be used, because it
+ * waits only the first time and resolves immediately afterwards. Rejects if the stream closes or
+ * `signal` aborts.
+ */
 async function drained(stream: Stream, signal: AbortSignal): Promise<void> {
   const settled = new AbortController()
   try {
@@ -67,24 +75,30 @@ async function drained(stream: Stream, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Closes our half and lets the rest happen: nobody waits for a peer's acknowledgement of a farewell. */
+/**
+ * Closes the local side of a stream without waiting for the peer's acknowledgement. Aborts the
+ * stream if closing fails.
+ */
 export function closeStream(stream: Stream): void {
   stream.close().catch((error: unknown) => stream.abort(asError(error)))
 }
 
-/** WebSockets reject with their 'error' event, which by design says nothing. */
+/**
+ * Converts a rejection reason into an Error. WebSockets reject with their 'error' event, which by
+ * design carries no details.
+ */
 export function asError(cause: unknown): Error {
   if (cause instanceof Error) return cause
   return new Error(cause instanceof Event ? 'the address does not answer' : String(cause))
 }
 
-/** The first bytes, which may lie across chunks. */
+/** Returns at least the first `count` bytes, which may span several chunks. */
 function peek(chunks: readonly Uint8Array[], count: number): Uint8Array {
   const first = chunks[0]!
   return first.length >= count ? first : concat(chunks, count)
 }
 
-/** The first `size` bytes of all chunks. */
+/** Copies the first `size` bytes of the chunks into one array. */
 function concat(chunks: readonly Uint8Array[], size: number): Uint8Array {
   const all = new Uint8Array(size)
   let offset = 0

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { Gathering } from './gathering'
 import { GATHER_MS } from './limits'
 
-describe('gossip', () => {
+describe('GossipBatcher', () => {
   let sent: number[][]
   let gathering: Gathering
   let stream: Stream
@@ -31,7 +31,7 @@ describe('gossip', () => {
 
   const say = (...values: number[]) => values.forEach(value => stream.send(Uint8Array.of(value)))
 
-  it('that is passed on waits for more of it, and leaves in one piece, in order', async () => {
+  it('delays writes and sends them in order as one batch', async () => {
     say(1, 2)
     await vi.advanceTimersByTimeAsync(GATHER_MS - 1)
     say(3)
@@ -45,7 +45,7 @@ describe('gossip', () => {
     expect(sent).toEqual([[1, 2, 3], [4]])
   })
 
-  it('of this node itself leaves at once, and takes along what waits for any peer', async () => {
+  it('flushes the buffered writes of all streams on flushSoon', async () => {
     const other = await open()
     say(1)
     other.send(Uint8Array.of(7))
@@ -60,7 +60,7 @@ describe('gossip', () => {
     expect(sent).toHaveLength(2)
   })
 
-  it('is all said before the stream closes, and refused afterwards', async () => {
+  it('flushes before a stream closes and rejects later writes', async () => {
     say(1, 2)
     await stream.close()
     expect(sent).toEqual([[1, 2]])

@@ -3,22 +3,28 @@ import { concat } from '../../core/bytes'
 import { GATHER_MS } from './limits'
 
 /**
- * What a node passes on to its peers waits a moment for more of it, and leaves in one piece to each; what it says itself takes all of that along at once. A node hands many small messages
- * to each peer at a time, and whether in a packet or in a frame, each piece is encrypted, acknowledged and woken up for by itself. A stream is a run of bytes, so that the other side reads
- * the same.
+ * Batches gossip writes. Forwarded messages wait briefly and are then sent to each peer in a single
+ * write. Publishing a message of the node's own flushes everything that is waiting.
+ *
+ * A node forwards many small messages to each peer, and every separate write must be encrypted and
+ * acknowledged and wakes the receiver. Batching is invisible to the receiver, because a stream is a
+ * sequence of bytes.
  */
 export class Gathering {
-  /** Of each stream with something to say, what sends it. */
+  /** The flush function of each stream that has buffered data. */
   readonly #waiting = new Set<() => void>()
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  /** The same connection, on whose new streams this holds. */
+  /** Returns a view of the connection whose new streams batch their writes. */
   over(connection: Connection): Connection {
     const newStream: Connection['newStream'] = async (...wanted) => this.#gather(await connection.newStream(...wanted))
     return Object.create(connection, { newStream: { value: newStream } }) as Connection
   }
 
-  /** Nothing waits any longer than for the rest of what is being said right now. */
+  /**
+   * Flushes all streams right after the current task, so that the writes still being made in this
+   * task are included.
+   */
   hurry(): void {
     if (this.#waiting.size > 0) this.#leaveIn(0)
   }
@@ -42,11 +48,11 @@ export class Gathering {
       try {
         send(whole)
       } catch {
-        // It has ended meanwhile, and tells whoever listens.
+        // The stream has closed in the meantime and reports that through its own events.
       }
     }
     stream.send = data => {
-      // Throws, as it does for whoever sends too late.
+      // Let the original `send` throw its usual error for a closed stream.
       if (stream.writeStatus !== 'writable') return send(data)
       pieces.push(data.subarray())
       this.#waiting.add(leave)

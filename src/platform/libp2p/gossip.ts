@@ -5,31 +5,45 @@ import { MAX_GOSSIP_BACKLOG_BYTES, MAX_GOSSIP_FRAME_BYTES } from './limits'
 import { topicName } from './protocols'
 
 export const SCORE_THRESHOLDS = {
-  /** Below this score a peer is not told what we have. */
+  /** Below this score, a peer is no longer sent announcements of available messages (IHAVE). */
   gossipThreshold: -20,
-  /** Below this one it gets none of our own messages. */
+  /** Below this score, a peer is not sent the messages that this node publishes. */
   publishThreshold: -40,
-  /** Below this one it is not listened to at all: eight penalties within a minute. */
+  /**
+   * Below this score, everything from a peer is ignored. It takes about eight penalties in quick
+   * succession.
+   */
   graylistThreshold: -80,
-  /** Only a peer far above it may name others to us: peers come from the relay, so nobody needs to. */
+  /**
+   * Gossipsub's peer exchange is accepted only above this score. It is not needed, because peers
+   * are discovered through the relay.
+   */
   acceptPXThreshold: 10,
-  /** A mesh whose median score is below takes in better peers. */
+  /** If the median score of a mesh falls below this, better peers are grafted. */
   opportunisticGraftThreshold: 1
 }
-/** What a penalty costs a peer of its score: eight within a minute, or nine rejected messages (their count is squared), lead to the graylist. */
+/**
+ * Score that a peer loses per penalty: about eight penalties in quick succession, or nine rejected
+ * messages (their count is squared), put it on the graylist.
+ */
 export const PENALTY_SCORE = 10
 
-/** Links of a topic's mesh. Three keep random graphs of any size in one piece. */
+/**
+ * Number of mesh links per topic. Three are enough to keep a random graph of any size connected.
+ */
 const MESH_DEGREE = 3
-/** Smallest message that peers are asked not to send again, bytes. */
+/**
+ * Smallest message for which this node sends IDONTWANT, which asks peers not to send a duplicate.
+ */
 const MIN_DECLINED_BYTES = 65_536
 
-/** A decay per heartbeat (1 s) after which a counter of 10 is forgotten within a minute. */
+/** Decay factor per heartbeat (1 s). A counter of 10 falls to almost zero within a minute. */
 const COUNTER_DECAY = 0.9
 
 /**
- * Only faults cost score, silence does not: in a room of 5 to 30 tabs many links are quiet, and all of them come from one address
- * (hence no penalty for a shared address; ARCHITECTURE "libp2p settings that matter").
+ * Peers lose score only for faults, never for silence, because many links are quiet in a room of 5
+ * to 30 tabs. There is no IP colocation penalty either, because all tabs may share one address (see
+ * the libp2p settings in docs/ARCHITECTURE.md).
  */
 const TOPIC_SCORE = {
   topicWeight: 1,
@@ -39,7 +53,8 @@ const TOPIC_SCORE = {
   firstMessageDeliveriesWeight: 0.1,
   firstMessageDeliveriesDecay: COUNTER_DECAY,
   firstMessageDeliveriesCap: 20,
-  // Weight 0 switches these two off; the type wants their other figures all the same.
+  // A weight of 0 disables the next two score components, but the type still requires their other
+  // parameters.
   meshMessageDeliveriesWeight: 0,
   meshMessageDeliveriesDecay: COUNTER_DECAY,
   meshMessageDeliveriesCap: 1,
@@ -52,33 +67,39 @@ const TOPIC_SCORE = {
   invalidMessageDeliveriesDecay: COUNTER_DECAY
 }
 
-/** Gossipsub for one network. `penalty` is what the node itself holds against a peer, at most 0. */
+/**
+ * Returns the gossipsub factory for one network.
+ * @param penalty returns a peer's application-specific score, which is at most 0
+ */
 export function gossipsubOf(networkId: string, penalty: (peerId: string) => number): ReturnType<typeof gossipsub> {
   const topics = TOPICS.map(topic => topicName(networkId, topic))
   return gossipsub({
-    // Payloads are signed by the protocol itself; a second signature over each hop's envelope would only cost time.
+    // The consensus protocol signs its own payloads, so signing each gossip envelope as well would
+    // only cost time.
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: message => sha256(message.data),
     fallbackToFloodsub: false,
-    // Whoever is linked with the author hears it from there. The mesh is for the others, and for whoever's link has just broken; each of its links costs everybody a copy of every message.
+    // The author sends a message directly to all its peers. The mesh only serves peers that have no
+    // link to the author or have just lost it. It is kept small, because each mesh link carries a
+    // copy of every message.
     floodPublish: true,
     D: MESH_DEGREE,
     Dlo: 2,
     Dhi: MESH_DEGREE,
     Dscore: 2,
     Dout: 1,
-    // Below, "I have it" is as much work as the message.
+    // For smaller messages, an IDONTWANT costs as much as the duplicate that it prevents.
     idontwantMinDataSize: MIN_DECLINED_BYTES,
     emitSelf: false,
     allowPublishToZeroTopicPeers: true,
     ignoreDuplicatePublishError: true,
     allowedTopics: topics,
     doPX: false,
-    // Where WebRTC fails, the relayed link is the link.
+    // If WebRTC fails, the relayed connection is the only link to a peer.
     runOnLimitedConnection: true,
     maxInboundDataLength: MAX_GOSSIP_FRAME_BYTES,
     maxOutboundBufferSize: MAX_GOSSIP_BACKLOG_BYTES,
-    // A link that was cut or lost may come back within seconds and shall rejoin the mesh soon.
+    // A partitioned or lost link may return within seconds and should then rejoin the mesh quickly.
     pruneBackoff: 10_000,
     graftFloodThreshold: 1_000,
     scoreThresholds: SCORE_THRESHOLDS,

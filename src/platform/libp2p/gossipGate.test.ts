@@ -5,7 +5,7 @@ import { GossipGate } from './gossipGate'
 
 type Registrar = GossipSubComponents['registrar']
 
-/** Opens its streams as gossipsub does: one after the other, each when the one before is there. */
+/** A fake gossipsub that opens its streams sequentially, as the real one does. */
 function slowGossip() {
   const attached: string[] = []
   let queue = Promise.resolve()
@@ -27,7 +27,7 @@ const opened = () => ({ status: 'open', send: () => true, close: async () => und
 const connectionTo = (peer: string, newStream: () => Promise<Stream>): Connection =>
   ({ remotePeer: { toString: () => peer }, newStream }) as unknown as Connection
 
-it('a peer that falls asleep while gossip is attached to it holds up nobody', async () => {
+it('attaches gossip to other peers while one peer is unresponsive', async () => {
   const gate = new GossipGate()
   const { attached, create } = slowGossip()
   gate.guard(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)
@@ -36,7 +36,7 @@ it('a peer that falls asleep while gossip is attached to it holds up nobody', as
   await vi.waitFor(() => expect(attached).toEqual(['awake']))
 })
 
-it('a stream that ends before gossip takes it is not handed over: gossip would wait for its end for ever, and take no other', async () => {
+it('does not give gossipsub a stream that has already closed', async () => {
   const gate = new GossipGate()
   const { attached, create } = slowGossip()
   gate.guard(create)({ registrar: { register: async () => 'topology' } as unknown as Registrar } as GossipSubComponents)

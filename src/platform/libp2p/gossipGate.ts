@@ -6,23 +6,26 @@ import { GOSSIP_ATTACH_INTERVAL_MS } from './limits'
 type Registrar = GossipSubComponents['registrar']
 
 /**
- * Stands between gossipsub and libp2p's registrar, for three things that gossipsub cannot do by itself.
- * - It attaches to the first connection of a peer and never again: when a relayed link is replaced by a direct one, gossip would end with
- *   the relayed one. So it hears of no connection by itself; `attach` gives it one.
- * - It opens its streams one after the other, and one peer that has fallen asleep holds up all who come after it. So it is given streams that are open.
- * - It cannot be told to leave a peer alone. `block` ends its streams with that peer and lets no new one through, either way; links stay.
+ * Sits between gossipsub and libp2p's registrar to work around three limitations of gossipsub.
+ * - Gossipsub attaches only to a peer's first connection, so gossip would stop when a direct link
+ *   replaces a relayed one. The gate hides connection events from it, and `attach` supplies the
+ *   connection instead.
+ * - Gossipsub opens streams sequentially, so one suspended peer delays all later peers. The gate
+ *   gives it streams that are already open.
+ * - Gossipsub cannot be made to exclude a peer. `block` aborts the gossip streams with that peer
+ *   and prevents new ones in both directions, while the connections stay open.
  */
 export class GossipGate {
   readonly #blocked = new Set<string>()
-  /** Over which a stream is being opened. */
+  /** Connections on which a stream is being opened. */
   readonly #opening = new WeakSet<Connection>()
   readonly #gathering = new Gathering()
   #topology: Topology | null = null
   #protocols: string[] = []
-  /** A peer has opened its stream: it is time for ours. */
+  /** Called when a peer has opened its gossip stream, so that this node can open its own. */
   onStream = (): void => undefined
 
-  /** Wraps the factory of gossipsub. */
+  /** Wraps the gossipsub factory so that gossipsub uses the gate's registrar. */
   guard(create: (components: GossipSubComponents) => GossipSub): (components: GossipSubComponents) => GossipSub {
     return components => {
       const gossip = create(Object.create(components, { registrar: { value: this.#guardRegistrar(components.registrar) } }) as GossipSubComponents)
@@ -31,12 +34,15 @@ export class GossipGate {
     }
   }
 
-  /** What this node has just said leaves at once, and with it what waits. */
+  /**
+   * Sends a message that this node has just published without the batching delay, along with all
+   * buffered gossip.
+   */
   hurry(): void {
     this.#gathering.hurry()
   }
 
-  /** Opens a stream to the peer over this connection, and gives it to gossipsub. */
+  /** Opens a gossip stream on the connection and passes it to gossipsub. */
   async attach(connection: Connection): Promise<void> {
     const peer = connection.remotePeer.toString()
     if (this.#blocked.has(peer) || this.#opening.has(connection)) return
@@ -52,24 +58,27 @@ export class GossipGate {
     let isTaken = false
     const give = async (): Promise<Stream> => {
       isTaken = true
-      // Gossipsub learns of a stream's end by an event. One that had ended before it would keep for ever, and take no other for this peer.
+      // Gossipsub detects a closed stream only through an event. It would keep an already closed
+      // stream indefinitely and accept no other for this peer.
       if (stream.status !== 'open') throw new Error('the stream has ended meanwhile')
       return stream
     }
     await this.#topology?.onConnect?.(connection.remotePeer, withNewStream(connection, give))
-    // It may have got one meanwhile.
+    // Gossipsub does not take the stream if it has obtained another one in the meantime.
     setTimeout(() => isTaken || unused(), GOSSIP_ATTACH_INTERVAL_MS)
   }
 
   /**
-   * Ends all gossip streams over these connections, for a peer that is connected but seems not to follow our topics: gossipsub forgets a
-   * peer's topics when an old stream of it breaks, even if the new one has already told them. Both sides attach again and tell anew.
+   * Aborts all gossip streams on these connections, so that both sides reattach and resend their
+   * subscriptions. This repairs a peer that is connected but appears to have no subscriptions.
+   * Gossipsub forgets a peer's topics when an old stream breaks, even if a new stream has already
+   * announced them.
    */
   reset(connections: readonly Connection[]): void {
     for (const connection of connections) abortGossip(connection, 'gossip starts anew')
   }
 
-  /** From now on no gossip stream exists with exactly these peers. */
+  /** Replaces the set of blocked peers and aborts their gossip streams. */
   block(peers: ReadonlySet<string>, connections: readonly Connection[]): void {
     this.#blocked.clear()
     for (const peer of peers) this.#blocked.add(peer)
@@ -98,24 +107,24 @@ export class GossipGate {
   }
 }
 
-/** Gossipsub takes note and goes on. */
+/** Stops gossipsub from opening a stream itself. Gossipsub logs the error and continues. */
 const OPENED_ELSEWHERE = () => Promise.reject(new Error('opened by the gate'))
 
-/** The same connection, which opens streams in this way. */
+/** Returns a view of the connection with `newStream` replaced. */
 const withNewStream = (connection: Connection, newStream: Connection['newStream']): Connection =>
   Object.create(connection, { newStream: { value: newStream } }) as Connection
 
-/** An aborted stream leaves the list of its connection: hence the copy. */
+/** Iterates over a copy, because aborting a stream removes it from `connection.streams`. */
 function abortGossip(connection: Connection, reason: string): void {
   for (const stream of [...connection.streams]) if (isGossipProtocol(stream.protocol)) stream.abort(new Error(reason))
 }
 
-/** Does the peer hear our gossip over one of these connections? */
+/** Whether any of these connections has an open outbound gossip stream. */
 export function hasGossipStream(connections: readonly Connection[]): boolean {
   return connections.some(({ streams }) =>
     streams.some(({ protocol, direction, status }) => direction === 'outbound' && status === 'open' && isGossipProtocol(protocol))
   )
 }
 
-/** The prefix of every version of gossipsub's protocol. */
+/** Matches every version of the gossipsub protocol. */
 const isGossipProtocol = (protocol: string) => protocol.startsWith('/meshsub/')

@@ -13,13 +13,16 @@ const randomSeed = () => crypto.getRandomValues(new Uint8Array(32))
 const createRelay = (listenPort = 0, secretKey = randomSeed()) => createRelayNetwork({ secretKey, networkId: NETWORK_ID, listenPort, announce: [] })
 const createTab = (relays: string[]): Promise<Network> => createTabNetwork({ secretKey: randomSeed(), networkId: NETWORK_ID, relays, webrtc: null, rtc: noRtc })
 
-/** Tabs without WebRTC around one relay, which is itself a peer: WebSockets to the relay, relayed links among the tabs. */
+/**
+ * Runs the contract on one relay, which is itself a peer, and on tabs without WebRTC. The tabs
+ * reach the relay over WebSocket and each other over relayed links.
+ */
 networkContract('libp2p over WebSockets and a relay', {
   create: async count => {
     const relay = await createRelay()
     return [relay.network, ...(await Promise.all(Array.from({ length: count - 1 }, () => createTab([relay.localAddress]))))]
   },
-  // Two relays that do not know each other, and a tab that is linked to both.
+  // Two relays that are not connected to each other, and a tab that is linked to both.
   createLine: async () => {
     const [left, right] = await Promise.all([createRelay(), createRelay()])
     return [left.network, await createTab([left.localAddress, right.localAddress]), right.network]
@@ -31,7 +34,7 @@ networkContract('libp2p over WebSockets and a relay', {
 const eventually = { timeout: 20_000, interval: 20 }
 const accepting: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
 
-describe('libp2p beyond the contract', () => {
+describe('Libp2pNetwork', () => {
   let running: Network[] = []
   const start = async (network: Network, handlers: Partial<NetworkHandlers> = {}) => {
     running.push(network)
@@ -50,7 +53,7 @@ describe('libp2p beyond the contract', () => {
     running = []
   })
 
-  it('names transports and relays as they are', async () => {
+  it('reports the transport of each link, the state of its relays and its own addresses', async () => {
     const relay = await startRelay()
     const [a, b] = [await start(await createTab([relay.localAddress])), await start(await createTab([relay.localAddress]))]
     await Promise.all([linked(a, b), linked(b, a)])
@@ -64,7 +67,7 @@ describe('libp2p beyond the contract', () => {
     expect(a.info().addresses).toEqual([`${relay.localAddress}/p2p-circuit/p2p/${a.peerId}`])
   })
 
-  it('S030, S063: comes back to a relay that was restarted, and to the others through it', async () => {
+  it('reconnects to a restarted relay and to the peers behind it', async () => {
     const secretKey = randomSeed()
     const first = await createRelay(0, secretKey)
     await first.network.start(accepting)
@@ -78,7 +81,7 @@ describe('libp2p beyond the contract', () => {
     await vi.waitFor(async () => expect(await a.request(b.peerId, Uint8Array.of(5), 5_000)).toEqual(Uint8Array.of(5)), eventually)
   })
 
-  it('refuses what one peer asks above its share, and answers others meanwhile', async () => {
+  it('rejects requests above the per-peer limit while still serving other peers', async () => {
     const release: (() => void)[] = []
     const relay = await startRelay({
       onRequest: (_from, bytes) => (bytes[0] === 1 ? new Promise(resolve => release.push(() => resolve(bytes))) : Promise.resolve(bytes))
@@ -94,7 +97,7 @@ describe('libp2p beyond the contract', () => {
     expect(await greedy.request(relay.network.peerId, Uint8Array.of(2), 5_000)).toEqual(Uint8Array.of(2))
   })
 
-  it('stops listening to a peer that the node keeps penalising, and answers it no more', async () => {
+  it('ignores gossip and requests from a repeatedly penalised peer', async () => {
     const heard: string[] = []
     const relay = await startRelay({ onGossip: async (from, _topic, bytes) => (heard.push(`${from} ${bytes.join()}`), 'accept') })
     const liar = await start(await createTab([relay.localAddress]))
@@ -105,7 +108,8 @@ describe('libp2p beyond the contract', () => {
     }, eventually)
     for (let count = 0; count < 12; count++) relay.network.penalise(liar.peerId, 'a bad signature')
     await expect(liar.request(relay.network.peerId, Uint8Array.of(1), 5_000)).rejects.toMatchObject({ code: 'refused' })
-    // Gossip reads scores once per heartbeat: after that, nothing published reaches the node.
+    // Gossipsub reads scores once per heartbeat. After that, the peer's messages no longer reach
+    // the node.
     await vi.waitFor(
       async () => {
         const before = heard.length
@@ -117,7 +121,7 @@ describe('libp2p beyond the contract', () => {
     )
   })
 
-  it('takes one message of a WebSocket for each that is published', async () => {
+  it('sends one WebSocket message per published message', async () => {
     let heard = 0
     const relay = await startRelay({ onGossip: async () => (heard++, 'accept') })
     const tab = await start(await createTab([relay.localAddress]))
@@ -133,22 +137,26 @@ describe('libp2p beyond the contract', () => {
       await tab.publish('tx', Uint8Array.of(2))
       await vi.waitFor(() => expect(heard).toBeGreaterThan(before), { ...eventually, interval: 1 })
     }
-    // Only the dialling socket has a URL. The relay answers each message with a yamux window update.
+    // Only the dialling socket has a URL. The relay answers each message with a yamux window
+    // update.
     const sentByTab = sent.mock.contexts.filter(socket => socket.url).length
     expect(sentByTab).toBeGreaterThanOrEqual(count)
-    // The rest are gossip heartbeats and a ping.
+    // The remaining messages are gossip heartbeats and a ping.
     expect(sentByTab).toBeLessThan(1.5 * count)
     sent.mockRestore()
   })
 
-  /** How many copies of what the first of three tabs publishes are sent, by tabs and servers; on the way from tab to tab each is sent twice. */
+  /**
+   * Counts the copies that tabs and servers send of each message published by the first of three
+   * tabs. A copy from tab to tab counts twice, because it passes through the relay.
+   */
   const copiesSaid = async (topic: Topic, relays: readonly RelayNode[]) => {
     const heard: Set<number>[] = [new Set(), new Set(), new Set()]
     const addresses = relays.map(({ localAddress }) => localAddress)
     const join = async (words: Set<number>) => start(await createTab(addresses), { onGossip: async (_from, _topic, [word]) => (words.add(word!), 'accept') })
     const tabs = await Promise.all(heard.map(join))
     await vi.waitFor(() => expect(tabs.map(tab => tab.links().length)).toEqual(tabs.map(() => tabs.length - 1 + relays.length)), eventually)
-    // Until each of them is in the meshes of the others.
+    // Wait until every tab has joined the meshes of the others.
     await new Promise(resolve => setTimeout(resolve, 2_500))
     const sent = vi.spyOn(WebSocket.prototype, 'send')
     const [messages, size] = [20, 20_000]
@@ -162,24 +170,24 @@ describe('libp2p beyond the contract', () => {
     return Math.round(bytes / messages / size)
   }
 
-  it('leaves it to the server to pass on what all hear from whoever says it', async () => {
+  it('leaves forwarding votes to the server when all tabs are linked to each other', async () => {
     expect(await copiesSaid('vote', [await startRelay()]), 'five of the author, two of the server').toBe(7)
   })
 
-  it('passes on what it hears where two servers might not hear each other', async () => {
+  it('forwards votes when there are two servers, which may not be connected', async () => {
     expect(await copiesSaid('vote', [await startRelay(), await startRelay()])).toBeGreaterThan(10)
   })
 
-  it('passes on what may be somebody’s last word', async () => {
+  it('forwards messages that their author may never resend', async () => {
     expect(await copiesSaid('rest', [await startRelay()])).toBeGreaterThan(7)
   })
 
-  it('refuses to publish above the limit', async () => {
+  it('rejects a message above the size limit', async () => {
     const { network } = await startRelay()
     expect(() => network.publish('announce', new Uint8Array(MAX_GOSSIP_BYTES + 1))).toThrow(RangeError)
   })
 
-  it('keeps networks apart that share a relay', async () => {
+  it('isolates networks that share a relay', async () => {
     const relay = await startRelay()
     const stranger = await createTabNetwork({ secretKey: randomSeed(), networkId: 'another', relays: [relay.localAddress], webrtc: null, rtc: noRtc })
     const onGossip = vi.fn(async () => 'accept' as const)
@@ -192,7 +200,7 @@ describe('libp2p beyond the contract', () => {
     expect(onGossip).not.toHaveBeenCalled()
   })
 
-  it('refuses a relay address that cannot be read', async () => {
+  it('rejects an invalid relay address', async () => {
     await expect(createTab(['not an address'])).rejects.toThrow()
   })
 })

@@ -17,8 +17,9 @@ import { RelayKeeper } from './relayKeeper'
 import { Requests } from './requests'
 
 /**
- * Each published message is led by this many bytes that no other has (a random part per node and a count). Gossip forgets a message only
- * after two minutes; without them a repeated vote (R7), byte for byte the same, would never leave again after a partition.
+ * Length of the unique prefix of each published message, made of a random part per node and a
+ * counter. Gossipsub deduplicates by content for two minutes, so without the prefix it would drop a
+ * vote that is resent after a partition (R7).
  */
 const NONCE_BYTES = 8
 
@@ -28,25 +29,31 @@ const VERDICTS: Record<Verdict, TopicValidatorResult> = {
   reject: TopicValidatorResult.Reject
 }
 
-/** What is said again, or asked for, where somebody has missed it. A goodbye or a transaction may be somebody's last word. */
+/**
+ * Topics whose messages are resent or can be requested if a peer misses them. Goodbyes and
+ * transactions are excluded, because their sender may leave right after sending them.
+ */
 const MADE_GOOD: ReadonlySet<Topic> = new Set(['announce', 'vote', 'presence'])
 
 export interface Libp2pNetworkInit {
   networkId: string
-  /** Multiaddrs of relays to stay connected to; none for a relay itself. */
+  /** Multiaddrs of the relays to stay connected to. Empty for a standalone relay. */
   relays: readonly string[]
   reservations: Reservations
-  /** Replace relayed links by WebRTC. */
+  /** Whether to upgrade relayed links to WebRTC. */
   webrtc: boolean
-  /** Tell those who ask which peers are here: the relay's job. */
+  /** Whether to serve the list of connected peers, as a relay does. */
   directory: boolean
-  /** Whether a connection stays on this machine. Only a server can tell. */
+  /** Whether a connection comes from this machine. Only a server can determine that. */
   isLocal?(connection: Connection): boolean
-  /** How WebRTC data reaches this node, and how many peer connections were made for it so far. */
+  /**
+   * Returns how WebRTC data reaches this node and how many peer connections have been created so
+   * far.
+   */
   rtc(): Pick<NetworkInfo, 'dataPath' | 'peerConnectionsMade'>
 }
 
-/** The port `Network` over a libp2p node; the same class in a tab's worker and in a headless node. */
+/** Implements `Network` on a libp2p node. Tabs and servers use the same class. */
 export class Libp2pNetwork implements Network {
   readonly peerId: PeerId
   readonly #parts: NodeParts
@@ -57,18 +64,25 @@ export class Libp2pNetwork implements Network {
   readonly #directory = new PeerDirectory()
   readonly #pulse: Pulse
   readonly #stopped = new AbortController()
-  /** Connected peers that speak this network's request protocol: only they are links. */
+  /**
+   * Connected peers that support this network's request protocol. Only their connections count as
+   * links.
+   */
   readonly #members = new Set<PeerId>()
   readonly #attachedAt = new Map<PeerId, number>()
   readonly #nonce = crypto.getRandomValues(new Uint8Array(NONCE_BYTES))
   #published = 0
   #cut: ReadonlySet<PeerId> = new Set()
-  /** Whoever speaks is heard by everybody without this node: in a small room all are linked with all, and the server passes on what somebody may have missed. */
+  /**
+   * Whether the room is small enough for every peer to link to every other. This node then does not
+   * forward recoverable topics, because peers receive them from the author and the server forwards
+   * any that they missed.
+   */
   #isHeardByAll = false
   #handlers: NetworkHandlers | null = null
   #announced: PeerLink[] = []
 
-  /** Throws on a relay address that cannot be read. */
+  /** @throws if a relay address is invalid */
   constructor(parts: NodeParts, init: Libp2pNetworkInit) {
     this.#parts = parts
     this.#init = init
@@ -84,7 +98,7 @@ export class Libp2pNetwork implements Network {
     })
   }
 
-  /** For the connection gater: may this peer open a link to us? */
+  /** Decides for the connection gater whether this peer may open a link to this node. */
   admits(peer: PeerId): boolean {
     return this.#links.admits(peer, Date.now())
   }
@@ -122,7 +136,7 @@ export class Libp2pNetwork implements Network {
         const sent = recipients.map(String).filter(peer => linked.includes(peer) && !this.#cut.has(peer))
         return { sent, failed: linked.filter(peer => !sent.includes(peer)) }
       },
-      // Before start, and after stop.
+      // Publishing fails before `start` and after `stop`.
       () => ({ sent: [], failed: linked })
     )
   }
@@ -199,7 +213,10 @@ export class Libp2pNetwork implements Network {
     )
   }
 
-  /** Brings relays, links and gossip to what they should be, and tells the node what links there are. Cheap when nothing changed. */
+  /**
+   * Reconciles relays, links and gossip streams with their desired state and reports changed links
+   * to the node. It is cheap when nothing has changed.
+   */
   #upkeep(): void {
     if (this.#stopped.signal.aborted || this.#parts.libp2p.status !== 'started') return
     const now = Date.now()
@@ -211,14 +228,20 @@ export class Libp2pNetwork implements Network {
     this.#announceLinks()
   }
 
-  /** A room that is small enough for links between all, in which this node has its own, and one server that hears everybody. */
+  /**
+   * Whether the room is small enough for a full mesh, this node is linked to every known peer, and
+   * its only other peer is a single relay.
+   */
   #knowsAll(): boolean {
     const known = this.#relays.knownPeers()
     const others = [...this.#members].filter(peer => !known.has(peer))
     return known.size <= TARGET_LINKS && this.#members.size > known.size && others.length === 1 && this.#relays.isRelay(others[0]!)
   }
 
-  /** Gossip needs a stream over some connection to the peer: the first time, and whenever that connection was replaced. */
+  /**
+   * Gives gossip a stream to the peer, both initially and whenever the stream's connection has been
+   * replaced.
+   */
   #attachGossip(peer: PeerId, now: number): void {
     const { gate, libp2p } = this.#parts
     const connections = this.#connections(peer)

@@ -1,95 +1,185 @@
-/** Every bound of the libp2p adapter, each with its reason. They hold per tab (or per headless node) unless a name says otherwise. */
+/**
+ * Defines the limits and timeouts of the libp2p adapter. They apply per tab or server node unless
+ * the name indicates otherwise.
+ */
 
-/** A block announcement with its certificate stays far below; larger things are bodies, which go by request. */
+/**
+ * Maximum size of a gossip message. A block announcement with its certificate is far smaller, and
+ * block bodies are fetched by request.
+ */
 export const MAX_GOSSIP_BYTES = 256 * 1024
-/** One gossip frame may answer an IWANT with several messages: sixteen of the largest. */
+/**
+ * Maximum size of a gossip frame. One frame may answer an IWANT with several messages, so it fits
+ * sixteen of the largest.
+ */
 export const MAX_GOSSIP_FRAME_BYTES = 16 * MAX_GOSSIP_BYTES
-/** Gossip that waits for a slow peer: above it the peer is cut off from gossip and attached anew, instead of filling our memory. */
+/**
+ * Gossip buffered for a slow peer: above this, the peer's gossip stream is dropped and reopened, so
+ * that the backlog cannot exhaust memory.
+ */
 export const MAX_GOSSIP_BACKLOG_BYTES = 8 * 1024 * 1024
-/** What a node passes on waits so long for more of it, unless it has something to say itself: the votes of a room come within this time. A block takes half a second at least. */
+/**
+ * How long forwarded gossip is batched, unless the node publishes a message of its own first. A
+ * room's votes arrive within this window, while a block takes at least 500 ms.
+ */
 export const GATHER_MS = 30
 
-/** Longest request: it names what it wants (hashes, heights) and carries no bodies. */
+/** Maximum request size: a request contains only hashes and heights, never block bodies. */
 export const MAX_REQUEST_BYTES = 64 * 1024
-/** Longest answer: a run of block bodies or a snapshot part; what is larger is split by the asker. */
+/**
+ * Maximum response size: this fits a range of block bodies or part of a snapshot, and the requester
+ * splits anything larger.
+ */
 export const MAX_RESPONSE_BYTES = 4 * 1024 * 1024
-/** Requests of one peer that are being answered: catching up needs a handful in parallel, and the next is told 'busy'. */
+/**
+ * Concurrent inbound requests per peer: catching up needs a handful in parallel, and further
+ * requests are rejected.
+ */
 export const MAX_INBOUND_REQUESTS_PER_PEER = 16
-/** All requests that are being answered at once: few answers come near their cap, and the memory of a tab must hold them. */
+/**
+ * Concurrent inbound requests in total: the responses must fit in a tab's memory, although few of
+ * them approach the maximum size.
+ */
 export const MAX_INBOUND_REQUESTS = 64
-/** Requests of ours in flight over one connection; libp2p refuses the next stream. */
+/** Concurrent outbound requests per connection. libp2p rejects further streams. */
 export const MAX_OUTBOUND_REQUESTS_PER_CONNECTION = 64
-/** Time in which a request has to be read, answered and taken: slow readers hold no memory. */
+/**
+ * Time allowed to read, handle and answer an inbound request: a slow peer must not tie up memory.
+ */
 export const INBOUND_REQUEST_TIMEOUT_MS = 20_000
-/** Bytes handed to a stream before waiting until it drained: a quarter of a data channel's send buffer. */
+/**
+ * Bytes written to a stream between checks for backpressure. This is a quarter of a data channel's
+ * send buffer.
+ */
 export const SEND_CHUNK_BYTES = 64 * 1024
 
-/** Links that a tab opens itself: with nine tabs or fewer every pair is linked; above, gossip needs no more. */
+/**
+ * Links that a tab opens itself: with up to nine tabs every pair is linked, and in larger rooms
+ * gossip needs no more links.
+ */
 export const TARGET_LINKS = 8
-/** Links that a tab holds at most, inbound included: dialled tabs refuse above it. */
+/** Maximum links per tab, including inbound ones: a tab at this limit rejects new peers. */
 export const MAX_LINKS = 12
-/** Peers that a relay names to a tab, and that a tab remembers per relay: the reservations of a full classroom server. */
+/**
+ * Maximum number of peers that a relay lists and that a tab remembers per relay. It is sized for a
+ * full classroom server.
+ */
 export const MAX_KNOWN_PEERS = 256
-/** Relays of one room. */
+/** Maximum number of relays per room. */
 export const MAX_RELAYS = 4
-/** Connections of a tab at all: links, each for a moment twice during an upgrade, and relays. */
+/**
+ * Maximum connections of a tab. This covers its relays and its links, each of which briefly has two
+ * connections during an upgrade.
+ */
 export const MAX_TAB_CONNECTIONS = 4 * MAX_LINKS
-/** Tabs at one relay (reservations): a lecture hall behind one address. */
+/** Tabs per relay (reservations): enough for a lecture hall behind one address. */
 export const MAX_RESERVATIONS = 512
-/** Connections of a relay: a tab may hold a dying and a new one. */
+/** Maximum connections of a relay. Each tab may hold a stale connection and a new one. */
 export const MAX_RELAY_CONNECTIONS = 2 * MAX_RESERVATIONS
-/** Relayed streams per relay connection: one tab relayed to every other that it may be linked with, both ways. */
+/**
+ * Maximum relayed streams per relay connection. This lets one tab be relayed to every possible peer
+ * in both directions.
+ */
 export const MAX_RELAYED_STREAMS = 1024
 
-/** Waits before a dial, drawn at random below this, so that thirty tabs opened together do not dial in one instant. */
+/**
+ * Upper bound of the random delay before a dial, so that thirty tabs opened together do not all
+ * dial simultaneously.
+ */
 export const DIAL_JITTER_MS = 250
 /**
- * A dial that has not connected by then will not. On a quiet machine a WebRTC handshake takes half a second; where four tabs open at once on two slow cores, its dozen of
- * steps take up to ten, and one that is given up begins anew and makes the others later still.
+ * Timeout for dialling a peer. A WebRTC handshake takes half a second on an idle machine, but up to
+ * ten seconds when four tabs open together on two slow cores. An abandoned handshake restarts and
+ * delays the others even more.
  */
 export const DIAL_TIMEOUT_MS = 20_000
-/** A relay is one hop away. Where a dial to it hangs, it was just starting, and the next one finds it. */
+/**
+ * Timeout for dialling a relay, which is only one hop away. A dial that hangs usually means that
+ * the relay was starting, and the next dial succeeds.
+ */
 export const RELAY_DIAL_TIMEOUT_MS = 6_000
-/** Dials under way at once: each costs a peer connection, and Chrome allows 500 per process. */
+/**
+ * Maximum number of concurrent dials. Each needs a peer connection, and Chrome allows 500 per
+ * process.
+ */
 export const MAX_CONCURRENT_DIALS = 4
-/** First wait between two attempts to reach a peer; doubled each time. */
+/** Initial delay between attempts to reach a peer. It doubles after each failure. */
 export const MIN_DIAL_BACKOFF_MS = 1_000
-/** Longest wait between them: a peer that comes back is found within half a minute. */
+/**
+ * Maximum delay between attempts to reach a peer, so that a returning peer is found within about
+ * half a minute.
+ */
 export const MAX_DIAL_BACKOFF_MS = 30_000
-/** First wait between two attempts at WebRTC where a relayed link serves; each attempt costs a peer connection. */
+/**
+ * Initial delay between attempts to upgrade a relayed link to WebRTC. Each attempt costs a peer
+ * connection.
+ */
 export const MIN_UPGRADE_BACKOFF_MS = 10_000
-/** Longest wait between them: where WebRTC is blocked, two peer connections an hour are spent on hoping. */
+/**
+ * Maximum delay between upgrade attempts. If WebRTC is blocked, retrying costs only two peer
+ * connections per hour.
+ */
 export const MAX_UPGRADE_BACKOFF_MS = 1_800_000
-/** The lower peer id dials. If it did not within this time, the other may: the lower one may have its links full or be unable to. */
+/**
+ * How long only the peer with the lower id may dial. After that the other peer may dial too,
+ * because the lower one may have enough links or be unable to dial.
+ */
 export const DIAL_TURN_MS = 4_000
-/** A relayed link is closed this long after a direct one is up: the other side may still be finishing the handshake over it. */
+/**
+ * How long a relayed link stays open after a direct link is up. The peer may still be finishing the
+ * handshake over it.
+ */
 export const RELAYED_LINGER_MS = 1_500
-/** How often links are compared with what should be. Events trigger the same work at once; this is for those that get lost. */
+/**
+ * How often links are reconciled with their desired state. Events trigger the same work
+ * immediately, so the timer is a fallback for missed events.
+ */
 export const UPKEEP_INTERVAL_MS = 1_000
-/** First wait between two attempts to reach a relay. Short: while it is missed nobody can join, and who comes back finds nobody. */
+/**
+ * Initial delay between attempts to reach a relay. It is short, because without a relay new and
+ * returning tabs cannot find any peers.
+ */
 export const MIN_RELAY_BACKOFF_MS = 500
-/** Longest wait between them: a server that restarts has its room back in seconds, and a lost one costs thirty attempts a minute. */
+/**
+ * Maximum delay between attempts to reach a relay. A restarted server gets its room back within
+ * seconds, and a dead one costs thirty attempts per minute.
+ */
 export const MAX_RELAY_BACKOFF_MS = 2_000
-/** A relayed link is likely to be replaced by a direct one within a second: gossip waits for that, and moves only if it must. */
+/**
+ * How long gossip waits before using a new relayed link. A direct link usually replaces it within a
+ * second, and waiting avoids having to move the stream.
+ */
 export const GOSSIP_UPGRADE_WAIT_MS = 3_000
-/** A peer to which gossip is attached tells its topics at once; without them for this long, its streams are opened anew. */
+/**
+ * How long to wait for a peer's subscriptions before resetting its gossip streams. A peer normally
+ * sends them as soon as gossip is attached.
+ */
 export const GOSSIP_TOPICS_WAIT_MS = 3_000
-/** Wait between two attempts to attach gossip to a peer whose stream broke. */
+/** Delay between attempts to attach gossip to a peer whose stream has broken. */
 export const GOSSIP_ATTACH_INTERVAL_MS = 500
-/** A new link is pinged once it had time to settle on both sides. */
+/** Delay before a new link is first pinged, which lets both sides finish setting it up. */
 export const FIRST_PING_MS = 1_000
-/** A link whose peer is silent is pinged this often, and closed when it does not answer in time. */
+/** Ping interval for a silent peer. The link is closed if a ping times out. */
 export const PING_INTERVAL_MS = 5_000
-/** One whose peer is heard is pinged this often: what it says may not get there. */
+/**
+ * Ping interval for a peer whose messages are arriving. Pings are still needed, because the link
+ * may be broken in the outbound direction.
+ */
 export const SELDOM_PING_MS = 30_000
 /**
- * Silence after which a link is closed: a phone that naps or a tab on a busy machine is silent for seconds, and without a relay a link that was closed too early cannot
- * be made again.
+ * Ping timeout after which a link is closed: a suspended phone or a tab on a busy machine can be
+ * silent for seconds, and a link that is closed too early cannot be reopened without a relay.
  */
 export const PING_TIMEOUT_MS = 15_000
-/** A peer that left the list of a living relay has this long to show that its direct link still answers. */
+/** Ping timeout for the links to a peer that a connected relay no longer lists. */
 export const LIVENESS_TIMEOUT_MS = 4_000
-/** Penalties kept by peer; the oldest goes first. */
+/**
+ * Maximum number of peers whose penalties are tracked. The least recently penalised peer is evicted
+ * first.
+ */
 export const MAX_PENALISED_PEERS = 512
-/** Time after which a penalty counts half: an honest peer with a hiccup recovers, a liar stays out. */
+/**
+ * Half-life of a penalty: an honest peer recovers from a brief fault, while a Byzantine node stays
+ * excluded.
+ */
 export const PENALTY_HALF_LIFE_MS = 60_000

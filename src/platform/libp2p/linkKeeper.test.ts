@@ -1,4 +1,7 @@
-/** P104: peers come and go, and a tab keeps as many links as it wants and no more than it may. Connections are rows of a table here; what decides about them is the real keeper. */
+/**
+ * Tests the real `LinkManager` against fake connections. As peers join and leave, a tab must reach
+ * its target number of links without exceeding the maximum.
+ */
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -15,7 +18,7 @@ const RELAY = peerNamed(255)
 const RELAY_ADDRESS = multiaddr(`/ip4/127.0.0.1/tcp/8080/ws/p2p/${RELAY}`)
 const relayedTo = (peer: string) => RELAY_ADDRESS.encapsulate(`/p2p-circuit/p2p/${peer}`)
 const directTo = (peer: string) => RELAY_ADDRESS.encapsulate(`/p2p-circuit/webrtc/p2p/${peer}`)
-/** In the order by which turns are taken. */
+/** Two peer ids in dialling order. The lower one dials first. */
 const [LOWER, HIGHER] = [peerNamed(1), peerNamed(2)].sort() as [string, string]
 
 interface Row {
@@ -23,14 +26,14 @@ interface Row {
   connection: Connection
 }
 
-/** A room of peers behind one relay, as one tab sees it. */
+/** A room of peers behind one relay, from the point of view of one tab. */
 class Room {
   readonly known = new Map<string, Multiaddr[]>()
-  /** Peers that are gone although the relay may still name them. */
+  /** Peers that are gone, although the relay may still list them. */
   readonly dead = new Set<string>()
-  /** Peers to whom a way leads by the relay only. */
+  /** Peers that can be reached only through the relay. */
   readonly walled = new Set<string>()
-  /** Peers whose end of a direct link is gone, which this end has not heard of. */
+  /** Peers that have lost their end of a direct link without this end noticing. */
   readonly deaf = new Set<string>()
   rows: Row[] = []
   dials = 0
@@ -71,7 +74,7 @@ class Room {
       remoteAddr: address,
       status: 'open',
       timeline: { open: Date.now() },
-      // Pinged by libp2p as soon as it is open.
+      // Pretend that the connection has already answered a ping.
       rtt: 1,
       close: async () => end(),
       abort: end,
@@ -91,7 +94,9 @@ class Room {
     this.known.set(peer, [RELAY_ADDRESS])
   }
 
-  /** Closes its tab: its links end, and the relay forgets it. */
+  /**
+   * Simulates a peer closing its tab, which ends its links and removes it from the relay's list.
+   */
   leave(peer: string): void {
     this.dead.add(peer)
     this.known.delete(peer)
@@ -114,8 +119,8 @@ class Room {
   }
 }
 
-describe('P104: links of a tab', () => {
-  it('goes up to the target among many, and stays there', async () => {
+describe('LinkManager', () => {
+  it('opens the target number of links in a large room and then stops dialling', async () => {
     const room = new Room()
     for (let i = 1; i <= 40; i++) room.arrive(peerNamed(i))
     await room.pass(30_000)
@@ -125,13 +130,13 @@ describe('P104: links of a tab', () => {
     expect(room.dials).toBe(dials)
   })
 
-  it('under churn it is back at the target each time, and never above what it may hold', async () => {
+  it('returns to the target under churn and never exceeds the maximum', async () => {
     const room = new Room()
     for (let i = 1; i <= 20; i++) room.arrive(peerNamed(i))
     await room.pass(20_000)
     let next = 21
     for (let round = 0; round < 12; round++) {
-      // Half of the links end at once, and as many others come.
+      // Half of the linked peers leave together, and the same number of new peers join.
       for (const peer of [...room.linked()].slice(0, TARGET_LINKS / 2)) {
         room.leave(peer)
         room.arrive(peerNamed(next++))
@@ -144,7 +149,7 @@ describe('P104: links of a tab', () => {
     expect(room.most).toBeLessThanOrEqual(MAX_LINKS)
   })
 
-  it('who cannot be reached is tried ever more rarely, and taken at once when others are there', async () => {
+  it('backs off from unreachable peers and still links to a new peer promptly', async () => {
     const room = new Room()
     for (let i = 1; i <= 3; i++) {
       room.arrive(peerNamed(i))
@@ -160,7 +165,7 @@ describe('P104: links of a tab', () => {
     expect([...room.linked()]).toEqual([peerNamed(4)])
   })
 
-  it('lets others in up to its limit, and those who are linked always', async () => {
+  it('admits new peers up to the limit and always admits linked peers', async () => {
     const room = new Room()
     for (let i = 1; i <= MAX_LINKS; i++) room.link(peerNamed(i), directTo(peerNamed(i)))
     expect(room.keeper.admits(peerNamed(MAX_LINKS + 1), Date.now())).toBe(false)
@@ -171,7 +176,7 @@ describe('P104: links of a tab', () => {
     await room.pass(0)
   })
 
-  it('two tabs shake hands once: while the peer whose turn it is comes by the relay, the other waits; and it does try when nothing comes of it', async () => {
+  it('does not dial while the lower peer is connected through the relay, until that peer’s handshake has timed out', async () => {
     const room = new Room(HIGHER)
     room.arrive(LOWER)
     await room.pass(DIAL_TURN_MS - UPKEEP_INTERVAL_MS)
@@ -184,7 +189,7 @@ describe('P104: links of a tab', () => {
     expect(room.transportsTo(LOWER)).toEqual(['webrtc'])
   })
 
-  it('nor does it dial while the peer knocks, which a slow one does for seconds', async () => {
+  it('does not dial an admitted peer until its handshake has timed out', async () => {
     const room = new Room(HIGHER)
     room.arrive(LOWER)
     expect(room.keeper.admits(LOWER, Date.now())).toBe(true)
@@ -194,7 +199,7 @@ describe('P104: links of a tab', () => {
     expect(room.dials).toBe(1)
   })
 
-  it('of two direct links the older is not closed before the newer has answered: the peer may have given up its handshake, and have the older one', async () => {
+  it('keeps the older of two direct links until the newer one has answered a ping', async () => {
     const room = new Room(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
@@ -211,13 +216,13 @@ describe('P104: links of a tab', () => {
     expect(links()).toEqual([newer])
   })
 
-  it('when both have dialled, one link is left: the ends of each open at other moments, so each would call another one the newer', async () => {
+  it('keeps one link when both peers have dialled and disagree on which link is newer', async () => {
     const [lower, higher] = [new Room(LOWER), new Room(HIGHER)]
     const end = (room: Room, peer: string) => {
       room.link(peer, directTo(peer))
       return room.rows.at(-1)!
     }
-    /** The other end of a link that was closed hears of it so much later. */
+    /** How long the other end takes to notice that a link was closed. */
     const HEARD_MS = 15_000
     const join = (...ends: [Room, Row][]) => {
       const close = (room: Room, row: Row) => (room.rows = room.rows.filter(other => other !== row))
@@ -234,14 +239,14 @@ describe('P104: links of a tab', () => {
     join([higher, b], [lower, d])
     for (let second = 0; second < 30; second++) {
       higher.keeper.upkeep(Date.now())
-      // A busy device looks later than the other one.
+      // The lower peer is on a busy device and starts its upkeep later.
       if (second > 3) lower.keeper.upkeep(Date.now())
       await vi.advanceTimersByTimeAsync(1000)
     }
     expect([lower.transportsTo(HIGHER), higher.transportsTo(LOWER)]).toEqual([['webrtc'], ['webrtc']])
   })
 
-  it('a peer that was killed and came back has one link, whoever decides about two: the old one does not answer', async () => {
+  it('keeps only the new link to a restarted peer, whichever side has the lower id', async () => {
     for (const [own, peer] of [
       [LOWER, HIGHER],
       [HIGHER, LOWER]
@@ -258,7 +263,7 @@ describe('P104: links of a tab', () => {
     }
   })
 
-  it('a peer that comes by the relay has no direct link: ours, whose handshake it gave up, ends, and a new one is made', async () => {
+  it('replaces a half-open direct link when the peer connects through the relay', async () => {
     const room = new Room(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
@@ -273,7 +278,7 @@ describe('P104: links of a tab', () => {
     expect(room.directDials).toBe(1)
   })
 
-  it('a direct link that answers is kept, and what came by the relay beside it ends', async () => {
+  it('keeps a responsive direct link and closes a later relayed one', async () => {
     const room = new Room(LOWER)
     room.arrive(HIGHER)
     room.link(HIGHER, directTo(HIGHER))
@@ -284,7 +289,7 @@ describe('P104: links of a tab', () => {
     expect(room.dials).toBe(0)
   })
 
-  it('where only the relay leads to a peer, WebRTC is tried ever more rarely, also when the relayed link ends each time', async () => {
+  it('backs off WebRTC attempts to a relay-only peer even if the relayed link keeps closing', async () => {
     const room = new Room(LOWER)
     room.arrive(HIGHER)
     room.walled.add(HIGHER)
@@ -293,7 +298,8 @@ describe('P104: links of a tab', () => {
       room.rows = room.rows.filter(({ peer }) => peer !== HIGHER)
     }
     expect(room.dials).toBeGreaterThan(10)
-    // At once, after 10 s, and after 20 s more, each a quarter later at most.
+    // One attempt immediately, one after 10 s and one after another 20 s, each with up to 25 %
+    // jitter.
     expect(room.directDials).toBeLessThanOrEqual(3)
   })
 })

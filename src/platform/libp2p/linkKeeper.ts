@@ -21,7 +21,10 @@ import {
 } from './limits'
 import { isAlive } from './pulse'
 
-/** Which of the port's transports a connection is. An address with both parts is a direct link that was negotiated through a relay. */
+/**
+ * Classifies a connection by transport. An address with both `webrtc` and `p2p-circuit` is a direct
+ * link that was negotiated through a relay.
+ */
 export function transportOf(connection: Connection): LinkTransport {
   const names = connection.remoteAddr.getComponents().map(({ name }) => name)
   if (names.includes('webrtc')) return 'webrtc'
@@ -30,13 +33,13 @@ export function transportOf(connection: Connection): LinkTransport {
 
 export interface LinkKeeperInit {
   libp2p: Libp2p
-  /** Try to replace relayed links by direct ones. */
+  /** Whether to try to replace relayed links with direct ones. */
   webrtc: boolean
   isRelay(peer: string): boolean
   knownPeers(): Map<string, Multiaddr[]>
 }
 
-/** What is remembered of a peer while a relay names it. */
+/** The dialling state of a peer, retained while a relay lists the peer. */
 interface Attempt {
   knownSince: number
   dialling: boolean
@@ -45,15 +48,19 @@ interface Attempt {
 }
 
 /**
- * Turns the list of peers into links: dials those that are missing, replaces relayed links by direct ones, and closes what is double.
- * The lower peer id dials, so that two tabs do not dial each other at once; after a while the other may try too.
+ * Maintains links to the peers that the relays list. It dials missing peers, upgrades relayed links
+ * to direct ones and closes duplicates. The peer with the lower id dials first, so that two tabs do
+ * not dial each other simultaneously. The other peer may dial after a delay.
  */
 export class LinkKeeper {
   readonly #init: LinkKeeperInit
   readonly #attempts = new Map<string, Attempt>()
-  /** Peers that were let in and may still be shaking hands, and since when. */
+  /** Admitted peers that may still be in their handshake, with the time of admission. */
   readonly #admitted = new Map<string, number>()
-  /** When a link that answered was asked; left out: it has not been asked since it opened. */
+  /**
+   * When the last answered ping was sent on each connection. There is no entry until this class has
+   * pinged the connection successfully.
+   */
   readonly #answeredAt = new WeakMap<Connection, number>()
   readonly #asked = new WeakSet<Connection>()
   #dialling = 0
@@ -62,7 +69,10 @@ export class LinkKeeper {
     this.#init = init
   }
 
-  /** A tab with its links full lets no further peer in; those that it has a link with already may come again. */
+  /**
+   * Decides whether to accept an inbound connection. A tab at `MAX_LINKS` rejects new peers but
+   * still accepts peers that it is already linked to.
+   */
   admits(peer: string, now: number): boolean {
     const linked = this.#linkedPeers()
     if (linked.has(peer)) return true
@@ -72,14 +82,15 @@ export class LinkKeeper {
     return true
   }
 
-  /** Does what is due. Called on events and at intervals. */
+  /** Dials, checks and closes links as needed. Called on connection events and periodically. */
   upkeep(now: number): void {
     const known = this.#init.knownPeers()
     for (const [peer, { dialling }] of this.#attempts) {
       if (known.has(peer) || dialling) continue
       this.#attempts.delete(peer)
-      // It left a relay that is still there: perhaps it is gone altogether, and WebRTC would take half a minute to notice. A relay that died says nothing
-      // of its peers, and their links could not be made again without it.
+      // The peer has left a relay that is still connected, so it may be gone, which WebRTC would
+      // take half a minute to detect. If the relay itself is down, its list proves nothing, and
+      // closed links could not be reopened without it.
       if (this.#relayThere()) for (const connection of this.#connections(peer)) void this.#closeIfDead(connection, LIVENESS_TIMEOUT_MS)
     }
     for (const [peer, relays] of shuffled([...known])) this.#consider(peer, relays[0]!, now)
@@ -91,7 +102,8 @@ export class LinkKeeper {
     if (attempt.dialling || this.#dialling >= MAX_CONCURRENT_DIALS) return
     const connections = this.#connections(peer)
     if (connections.some(connection => transportOf(connection) !== 'relayed')) return
-    // Who knocks, or has come by the relay, is on the way to a direct link: a second handshake beside it would only take the time of both.
+    // A peer that was just admitted or has connected through the relay is already setting up a
+    // direct link. A second, parallel handshake would only slow down both sides.
     const cameAt = Math.max(this.#admitted.get(peer) ?? 0, ...connections.map(({ timeline }) => timeline.open))
     const theirTurnUntil = Math.max(attempt.knownSince + DIAL_TURN_MS, cameAt + DIAL_TIMEOUT_MS)
     if (this.#init.libp2p.peerId.toString() > peer && now <= theirTurnUntil) return
@@ -101,14 +113,16 @@ export class LinkKeeper {
     }
   }
 
-  /** A direct dial opens the relayed link on its way and leaves it in place if it fails. */
+  /**
+   * Dials a peer. A direct dial opens a relayed link first, which stays open if the upgrade fails.
+   */
   async #dial(peer: string, relay: Multiaddr, attempt: Attempt, direct: boolean): Promise<void> {
     attempt.dialling = true
     this.#dialling++
     await new Promise(resolve => setTimeout(resolve, Math.random() * DIAL_JITTER_MS))
     const address = relay.encapsulate(direct ? `/p2p-circuit/webrtc/p2p/${peer}` : `/p2p-circuit/p2p/${peer}`)
     try {
-      // `force`: a relayed connection exists already, and libp2p would hand it back as good enough.
+      // Without `force`, libp2p would return the existing relayed connection instead of dialling.
       await this.#init.libp2p.dial(address, { force: direct, signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) })
       attempt.dial.succeeded()
       if (direct) attempt.upgrade.succeeded()
@@ -122,11 +136,17 @@ export class LinkKeeper {
   }
 
   /**
-   * One link per peer is enough; the newest of the best is kept, for an older one may lead to a tab that was killed and came back.
-   * The lower peer id decides, and the other follows later, should the first have gone deaf. Of two direct links that opened in the time of one handshake each end may call
-   * another one the newer; if both closed one, none might be left, and without a relay none can be made. So of those the higher one closes only what does not answer.
-   * Before others are closed for it, the best must have answered one of libp2p's pings: a handshake that one side gave up may end well on the other, and what the peer has
-   * then is another link. Who comes by the relay later has lost the direct one, perhaps.
+   * Closes all but one link to each peer. The newest link on the best transport is kept, because an
+   * older one may lead to a tab that has since been killed and restarted.
+   * - The peer with the lower id closes duplicates first. The other peer follows later, in case the
+   *   first is unresponsive.
+   * - If two direct links opened within one handshake timeout, the two ends may disagree on which
+   *   is newer. If each closed one, no link might remain, and none can be opened without a relay.
+   *   The peer with the higher id therefore closes such a link only if it fails a ping.
+   * - The best link must have answered a ping before others are closed. A handshake can succeed on
+   *   one side after the other side has abandoned it and kept a different link.
+   * - If the peer opens another link later, for example through the relay, it may have lost the
+   *   best link, so the best link is pinged again.
    */
   #closeDoubles(now: number): void {
     for (const peer of this.#linkedPeers()) {
@@ -147,7 +167,10 @@ export class LinkKeeper {
     return this.#answeredAt.get(connection) ?? connection.timeline.open
   }
 
-  /** One question at a time. */
+  /**
+   * Pings a connection and closes it if it does not answer. Does nothing while an earlier check of
+   * the connection is pending.
+   */
   async #closeIfDead(connection: Connection, withinMs: number): Promise<void> {
     if (this.#asked.has(connection)) return
     this.#asked.add(connection)
@@ -183,7 +206,7 @@ export class LinkKeeper {
   }
 }
 
-/** Orders connections to one peer: the one to use first. */
+/** Sorts the connections to one peer by best transport and then newest first. */
 export function byPreference(a: Connection, b: Connection): number {
   return compareTransports(transportOf(a), transportOf(b)) || b.timeline.open - a.timeline.open
 }
@@ -192,7 +215,10 @@ function closeConnection(connection: Connection): void {
   connection.close().catch((error: unknown) => connection.abort(asError(error)))
 }
 
-/** Each tab starts with another peer, so that links spread over the room. */
+/**
+ * Shuffles in place. Each tab then dials peers in a different order, which spreads links across the
+ * room.
+ */
 function shuffled<T>(items: T[]): T[] {
   for (let index = items.length - 1; index > 0; index--) {
     const other = Math.floor(Math.random() * (index + 1))

@@ -4,16 +4,21 @@ import { MAX_KNOWN_PEERS } from './limits'
 import { publicKeyOfPeerId } from '../../node/peerIds'
 import { peersProtocol } from './protocols'
 
-/** The one kind of frame: the peer ids that are there, separated by line feeds. */
+/** The only frame kind. Its body lists the ids of the connected peers, separated by line feeds. */
 const PEERS = 0
-/** The list of all peers that a relay names: a peer id and its line feed have at most 53 bytes. */
+/** Maximum size of a peer list. A peer id and its line feed take at most 53 bytes. */
 const MAX_FRAME_BYTES = 53 * MAX_KNOWN_PEERS
-/** A subscriber that does not take a list within this time is dropped; it asks again. */
+/**
+ * A subscriber that does not read a list within this time is dropped and has to subscribe again.
+ */
 const WRITE_TIMEOUT_MS = 10_000
 
 /**
- * The relay's half: each tab keeps one stream open, and hears the whole list of tabs at once and again whenever it changes. Gossip
- * cannot do this job: a newcomer must know whom to link with before it has a link, and a repeated announcement is a duplicate to drop.
+ * The relay's side of peer discovery. Each tab keeps one stream open and receives the full peer
+ * list when it subscribes and whenever the list changes.
+ *
+ * Gossip cannot be used for this, because a new tab needs the list before it has any links, and
+ * gossip drops a repeated announcement as a duplicate.
  */
 export class PeerDirectory {
   readonly #subscribers = new Map<string, { stream: Stream; writing: boolean; stale: boolean }>()
@@ -40,7 +45,10 @@ export class PeerDirectory {
     for (const peer of this.#subscribers.keys()) void this.#send(peer)
   }
 
-  /** One list under way per subscriber; what changes meanwhile makes one more, not a queue. */
+  /**
+   * Sends the list to a subscriber, with at most one write in flight. Changes during a write are
+   * coalesced into one further write.
+   */
   async #send(peer: string): Promise<void> {
     const subscriber = this.#subscribers.get(peer)
     if (!subscriber) return
@@ -61,7 +69,10 @@ export class PeerDirectory {
   }
 }
 
-/** The tab's half: calls `onPeers` with every list until the stream ends, and then resolves. Never rejects. */
+/**
+ * The tab's side of peer discovery. Calls `onPeers` with every list and resolves when the stream
+ * ends. Never rejects.
+ */
 export async function followPeers(connection: Connection, networkId: string, onPeers: (peers: string[]) => void): Promise<void> {
   let stream: Stream | null = null
   try {

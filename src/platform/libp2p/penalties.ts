@@ -1,7 +1,7 @@
 import { PENALTY_SCORE } from './gossip'
 import { MAX_PENALISED_PEERS, PENALTY_HALF_LIFE_MS } from './limits'
 
-/** What the node holds against its peers; it fades with time. */
+/** Tracks the penalties that the node has given its peers. Penalties decay exponentially. */
 export class Penalties {
   readonly #points = new Map<string, { points: number; at: number }>()
 
@@ -12,7 +12,7 @@ export class Penalties {
     if (this.#points.size > MAX_PENALISED_PEERS) this.#points.delete(this.#points.keys().next().value!)
   }
 
-  /** At most 0: what gossip scoring adds for this peer. */
+  /** Returns the peer's application-specific gossip score, which is at most 0. */
   score(peer: string, now: number): number {
     return -PENALTY_SCORE * this.#pointsOf(peer, now)
   }

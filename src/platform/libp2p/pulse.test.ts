@@ -3,10 +3,10 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { FIRST_PING_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, SELDOM_PING_MS, UPKEEP_INTERVAL_MS } from './limits'
 import { isAlive, Pulse } from './pulse'
 
-describe('the pulse of links', () => {
+describe('LivenessMonitor', () => {
   let asked: number
   let isDead: boolean
-  /** Of a peer that sleeps: answers what it was asked meanwhile. */
+  /** Non-null while the peer is suspended. Calling it answers the pending ping. */
   let wake: (() => void) | null
   let connection: Connection
   let pulse: Pulse
@@ -25,7 +25,7 @@ describe('the pulse of links', () => {
       newStream: async () => {
         asked++
         if (isDead) throw new Error('no answer')
-        // As libp2p has it.
+        // libp2p allows only one outbound ping stream.
         if (++streams > 1) throw new Error('too many outbound protocol streams')
         if (wake !== null) await new Promise<void>(resolve => (wake = resolve))
         streams--
@@ -37,7 +37,11 @@ describe('the pulse of links', () => {
     return () => void vi.useRealTimers()
   })
 
-  /** @param heard whether messages come from the peer all the while @returns how often it was asked */
+  /**
+   * Advances the clock and runs the monitor.
+   * @param isActive whether the peer keeps sending messages
+   * @returns the number of pings sent
+   */
   async function pass(ms: number, heard = false): Promise<number> {
     const before = asked
     for (let left = ms; left > 0; left -= UPKEEP_INTERVAL_MS) {
@@ -45,23 +49,23 @@ describe('the pulse of links', () => {
       if (heard) pulse.heard('peer', Date.now())
       pulse.upkeep(Date.now())
     }
-    // Answers that are on their way.
+    // Let pending responses settle.
     await vi.advanceTimersByTimeAsync(0)
     return asked - before
   }
 
-  it('is felt soon after a link has opened, and tells how long an answer takes', async () => {
+  it('pings a new link early and records its round-trip time', async () => {
     expect(await pass(FIRST_PING_MS)).toBe(1)
     expect(connection.rtt).toBeGreaterThanOrEqual(0)
   })
 
-  it('is felt often where the peer is silent, and seldom where it is heard', async () => {
+  it('pings a silent peer often and an active peer rarely', async () => {
     await pass(FIRST_PING_MS)
     expect(await pass(SELDOM_PING_MS)).toBe(SELDOM_PING_MS / PING_INTERVAL_MS)
     expect(await pass(SELDOM_PING_MS, true)).toBe(1)
   })
 
-  it('is missed on a dead link, which is closed', async () => {
+  it('closes a dead link', async () => {
     await pass(FIRST_PING_MS)
     isDead = true
     await pass(PING_INTERVAL_MS)
@@ -69,7 +73,7 @@ describe('the pulse of links', () => {
     expect(await pass(SELDOM_PING_MS)).toBe(0)
   })
 
-  it('is waited for while a peer naps, without asking it again', async () => {
+  it('waits for a briefly suspended peer without pinging it again', async () => {
     await pass(FIRST_PING_MS)
     wake = () => undefined
     expect(await pass(2.5 * PING_INTERVAL_MS)).toBe(1)
@@ -80,14 +84,14 @@ describe('the pulse of links', () => {
     expect(connection.status).toBe('open')
   })
 
-  it('is missed when a peer sleeps for longer', async () => {
+  it('closes the link to a peer that stays suspended beyond the timeout', async () => {
     await pass(FIRST_PING_MS)
     wake = () => undefined
     await pass(PING_INTERVAL_MS + PING_TIMEOUT_MS)
     expect(connection.status).toBe('closed')
   })
 
-  it('is felt where a peer has ended the stream of a question, as one does that fell asleep over it', async () => {
+  it('retries a ping whose stream the peer has aborted', async () => {
     await pass(FIRST_PING_MS)
     const newStream = vi.spyOn(connection, 'newStream').mockRejectedValueOnce(new Error('stream closed while reading 0/1 bytes'))
     await pass(2 * PING_INTERVAL_MS)
@@ -95,11 +99,11 @@ describe('the pulse of links', () => {
     expect(connection.status).toBe('open')
   })
 
-  it('does not count the time in which this device has slept itself', async () => {
+  it('does not count time during which this device was suspended', async () => {
     wake = () => undefined
     const alive = isAlive(connection, PING_TIMEOUT_MS)
     vi.setSystemTime(Date.now() + 60 * PING_TIMEOUT_MS)
-    // The first timer that is late.
+    // Fire the first timer after the suspension.
     await vi.advanceTimersToNextTimerAsync()
     expect(connection.status).toBe('open')
     wake()

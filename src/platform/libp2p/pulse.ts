@@ -2,15 +2,24 @@ import type { Connection, Libp2p } from '@libp2p/interface'
 import { asError, closeStream } from './frames'
 import { FIRST_PING_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, SELDOM_PING_MS } from './limits'
 
-/** libp2p's ping; it answers on every node. */
+/** libp2p's ping protocol, which every node serves. */
 const PING_PROTOCOL = '/ipfs/ping/1.0.0'
-/** A device that has slept has heard nobody in that time, ms: of a longer pause between two looks at the clock only so much counts. */
+/**
+ * Timeouts are counted in steps of this length. A suspended device receives nothing, so a
+ * suspension of any length counts as only one step.
+ */
 const AWAKE_STEP_MS = 1000
 
-/** Questions that are open. Of one connection there is one at most: libp2p refuses a second stream, and those that a sleeper finds when it wakes. */
+/**
+ * The ping in flight on each connection. There is at most one, because libp2p rejects a second ping
+ * stream, including streams that piled up while the peer was suspended.
+ */
 const open = new WeakMap<Connection, Promise<void>>()
 
-/** A stream opens only after a round trip. Resolves with the answer, rejects with the end of the connection: how long somebody waits for it is theirs. */
+/**
+ * Pings by opening a stream, which takes one round trip. Resolves when the peer responds and
+ * rejects if the stream or connection ends. The caller applies its own timeout.
+ */
 function ask(connection: Connection): Promise<void> {
   const { signal } = new AbortController()
   const asked = open.get(connection) ?? connection.newStream(PING_PROTOCOL, { signal, runOnLimitedConnection: true }).then(closeStream)
@@ -25,11 +34,15 @@ async function awakeFor(ms: number, settled: AbortSignal): Promise<void> {
 }
 
 /**
- * A device that naps in the middle of a question finds it too old when it wakes, and ends its stream: that is a sign of life as well, or the link's end. A second question tells which.
+ * Retries a failed ping once. A peer that was suspended during a ping aborts the expired stream
+ * when it resumes, which is indistinguishable from a closed link until a second ping is sent.
  */
 const askTwice = (connection: Connection): Promise<void> => ask(connection).catch(() => ask(connection))
 
-/** Asks a connection for a sign of life. One that gives none is closed. @returns whether it did */
+/**
+ * Pings a connection and aborts it if the ping fails or times out.
+ * @returns whether the peer responded
+ */
 export async function isAlive(connection: Connection, withinMs: number): Promise<boolean> {
   const settled = new AbortController()
   const tooLate = awakeFor(withinMs, settled.signal).then(() => Promise.reject(new Error('no sign of life')))
@@ -46,8 +59,9 @@ export async function isAlive(connection: Connection, withinMs: number): Promise
 }
 
 /**
- * Finds links that have died without a word. Each question opens a stream, over WebRTC a data channel of its own, and costs both sides more than many
- * messages: of a peer that is heard anyway it is seldom asked.
+ * Detects and closes links that have died silently. Each ping opens a stream (a new data channel on
+ * WebRTC) and costs both sides more than many messages do, so peers whose messages are arriving are
+ * pinged less often.
  */
 export class Pulse {
   readonly #libp2p: Pick<Libp2p, 'getConnections'>
@@ -58,7 +72,7 @@ export class Pulse {
     this.#libp2p = libp2p
   }
 
-  /** A message came from this very peer. */
+  /** Records that a message arrived directly from this peer. */
   heard(peer: string, now: number): void {
     this.#heardAt.set(peer, now)
   }
@@ -67,7 +81,7 @@ export class Pulse {
     this.#heardAt.delete(peer)
   }
 
-  /** Asks whom it is time to ask. Called at intervals. */
+  /** Pings every connection that is due. Called periodically. */
   upkeep(now: number): void {
     for (const connection of this.#libp2p.getConnections())
       if (connection.status === 'open' && !open.has(connection) && now >= this.#dueAt(connection, now)) void this.#ask(connection, now)
@@ -75,7 +89,8 @@ export class Pulse {
 
   #dueAt(connection: Connection, now: number): number {
     const askedAt = this.#askedAt.get(connection)
-    // Until it has answered once, nothing is closed for it (linkKeeper.ts).
+    // Ping a new link early, because `LinkManager` closes its duplicates only after it has answered
+    // once.
     if (askedAt === undefined) return connection.timeline.open + FIRST_PING_MS
     const isHeard = now - (this.#heardAt.get(connection.remotePeer.toString()) ?? 0) < PING_INTERVAL_MS
     return askedAt + (isHeard ? SELDOM_PING_MS : PING_INTERVAL_MS)

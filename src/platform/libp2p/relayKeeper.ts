@@ -7,7 +7,10 @@ import { asError } from './frames'
 import { MAX_KNOWN_PEERS, MAX_RELAY_BACKOFF_MS, MAX_RELAYS, MIN_RELAY_BACKOFF_MS, RELAY_DIAL_TIMEOUT_MS } from './limits'
 import { followPeers } from './peerExchange'
 
-/** What is asked of the circuit relay transport: a slot at a relay, so that others can reach us through it. Renewed by itself. */
+/**
+ * Makes a circuit relay reservation, so that other peers can reach this node through the relay. The
+ * transport renews reservations automatically.
+ */
 export interface Reservations {
   reserve(relay: PeerId): Promise<void>
 }
@@ -22,7 +25,10 @@ interface Relay {
   busy: boolean
 }
 
-/** Keeps a connection, a reservation and the list of peers at each relay of the room, and redials those that are gone. */
+/**
+ * Maintains a connection, a reservation and a peer list for each relay of the room, and redials
+ * relays that were lost.
+ */
 export class RelayKeeper {
   readonly #relays: Relay[]
   readonly #libp2p: Libp2p
@@ -30,7 +36,10 @@ export class RelayKeeper {
   readonly #reservations: Reservations
   readonly #onChange: () => void
 
-  /** `onChange` is called when a relay comes or goes and when its list of peers is another. Throws on an address that cannot be read. */
+  /**
+   * @param onChange called when a relay connects or disconnects and when it sends a new peer list
+   * @throws if an address is invalid
+   */
   constructor(libp2p: Libp2p, networkId: string, addresses: readonly string[], reservations: Reservations, onChange: () => void) {
     this.#libp2p = libp2p
     this.#networkId = networkId
@@ -51,12 +60,15 @@ export class RelayKeeper {
     return this.#relays.map(({ address, state, error }) => ({ address: address.toString(), state, error }))
   }
 
-  /** Peer ids of the relays that we are connected to. */
+  /** Whether the peer is a relay that this node is connected to. */
   isRelay(peer: string): boolean {
     return this.#relays.some(({ connection }) => connection?.remotePeer.toString() === peer)
   }
 
-  /** Every peer that a living relay names, with the addresses of the relays that can reach it (each ends in the relay's peer id). */
+  /**
+   * Maps each peer listed by a connected relay to the addresses of the relays that can reach it.
+   * Each address ends in the relay's peer id.
+   */
   knownPeers(): Map<string, Multiaddr[]> {
     const known = new Map<string, Multiaddr[]>()
     for (const { connection, address, peers } of this.#relays) {
@@ -67,14 +79,17 @@ export class RelayKeeper {
     return known
   }
 
-  /** The addresses under which others reach us. */
+  /** Returns the relayed addresses at which other peers can reach this node. */
   ownAddresses(webrtc: boolean): string[] {
     const connected = this.#relays.filter(({ state }) => state === 'connected')
     const suffix = `/p2p-circuit${webrtc ? '/webrtc' : ''}/p2p/${this.#libp2p.peerId.toString()}`
     return connected.map(({ address, connection }) => withPeer(address, connection!.remotePeer).toString() + suffix)
   }
 
-  /** Does what is due. Called on events and at intervals. */
+  /**
+   * Detects lost relays and redials those whose backoff has expired. Called on connection events
+   * and periodically.
+   */
   upkeep(now: number): void {
     for (const relay of this.#relays) {
       if (relay.connection && relay.connection.status !== 'open') this.#lost(relay, 'the connection to the relay was lost', now)
@@ -99,7 +114,10 @@ export class RelayKeeper {
     }
   }
 
-  /** A list that ends while the connection lives is asked for again: the relay may have dropped a slow reader. */
+  /**
+   * Follows the relay's peer list. If the stream ends, for example because the relay dropped a slow
+   * reader, the connection is aborted so that the next dial subscribes again.
+   */
   async #follow(relay: Relay, connection: Connection): Promise<void> {
     await followPeers(connection, this.#networkId, peers => {
       relay.peers = new Set(peers.slice(0, MAX_KNOWN_PEERS))
@@ -118,7 +136,10 @@ export class RelayKeeper {
   }
 }
 
-/** A join link may name a relay without its peer id; the first dial learns it. */
+/**
+ * Appends the relay's peer id if the address lacks one. A join link may omit the id, which is then
+ * learned from the first dial.
+ */
 function withPeer(address: Multiaddr, peer: PeerId): Multiaddr {
   const named = address.getComponents().some(({ name }) => name === 'p2p')
   return named ? address : address.encapsulate(`/p2p/${peer.toString()}`)

@@ -11,18 +11,22 @@ import {
 } from './limits'
 import { requestProtocol } from './protocols'
 
-/** Kinds of frames. A refusal says why, so that the asker need not guess from a reset stream. */
+/**
+ * The frame kinds. Rejections have their own kinds, so that the requester need not guess the reason
+ * from a reset stream.
+ */
 const ASK = 0
 const ANSWER = 1
 const REFUSED = 2
 const TOO_LARGE = 3
 
-/** Answers one request; see NetworkHandlers.onRequest. */
+/** Handles one request (see `NetworkHandlers.onRequest`). */
 export type Answer = (from: string, request: Uint8Array) => Promise<Uint8Array>
 
 /**
- * The request protocol of one network: a stream per request, one frame each way. It runs over relayed links as well.
- * Inbound requests are bounded per peer and in all; what is above is refused at once.
+ * The request-response protocol of one network. Each request uses its own stream with one frame in
+ * each direction, and relayed links are supported. Concurrent inbound requests are limited per peer
+ * and in total, and excess requests are rejected immediately.
  */
 export class Requests {
   readonly #libp2p: Libp2p
@@ -35,7 +39,7 @@ export class Requests {
     this.#protocol = requestProtocol(networkId)
   }
 
-  /** `isCut` peers are not answered: their streams are reset. */
+  /** Starts serving requests. Streams from peers for which `isBlocked` returns true are reset. */
   async serve(answer: Answer, isCut: (peer: string) => boolean): Promise<void> {
     const handler = async (stream: Stream, connection: Connection) => {
       const peer = connection.remotePeer.toString()
@@ -44,13 +48,17 @@ export class Requests {
     }
     await this.#libp2p.handle(this.#protocol, handler, {
       runOnLimitedConnection: true,
-      // One more per peer than is answered, so that the surplus gets its refusal instead of a reset.
+      // Allow more streams than the request limit, so that excess requests get a rejection frame
+      // instead of a reset.
       maxInboundStreams: 2 * MAX_INBOUND_REQUESTS_PER_PEER,
       maxOutboundStreams: MAX_OUTBOUND_REQUESTS_PER_CONNECTION
     })
   }
 
-  /** Asks over this connection. Rejects with RequestError only. */
+  /**
+   * Sends a request over the connection and returns the response.
+   * @throws RequestError for every failure
+   */
   async ask(connection: Connection, request: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
     if (request.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `a request has at most ${MAX_REQUEST_BYTES} bytes, not ${request.length}`)
     const signal = AbortSignal.timeout(timeoutMs)

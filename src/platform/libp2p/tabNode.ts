@@ -11,23 +11,29 @@ import type { Reservations } from './relayKeeper'
 type TransportFactory = NonNullable<Libp2pOptions['transports']>[number]
 type Components = Parameters<TransportFactory>[0]
 
-/** The part of the relay transport that makes reservations; its declared type names only what every transport has. */
+/**
+ * The part of the circuit relay transport that makes reservations. The library declares the
+ * transport only as a generic `Transport`.
+ */
 interface CircuitTransport extends Transport {
   reservationStore: { addRelay(relay: Parameters<Reservations['reserve']>[0], type: 'configured'): Promise<unknown> }
 }
 
 export interface TabNodeInit {
-  /** Ed25519 seed, 32 bytes. */
+  /** The 32-byte Ed25519 secret key. */
   secretKey: Uint8Array
   networkId: string
   /** Multiaddrs of relays, `/ip4/…/tcp/…/ws` or `/dns4/…/tcp/…/wss`, with or without `/p2p/…`. */
   relays: readonly string[]
-  /** The WebRTC transport of libp2p, or null to stay with relayed links. */
+  /** libp2p's WebRTC transport, or null to use relayed links only. */
   webrtc: TransportFactory | null
   rtc: Libp2pNetworkInit['rtc']
 }
 
-/** Reaches others through relays, and is reached: part of every node that has relays to go to. */
+/**
+ * Creates the circuit relay transport and its reservation function, which let a node dial and be
+ * dialled through relays.
+ */
 export function throughRelays(): { transport: TransportFactory; reserve: Reservations['reserve'] } {
   let circuit: CircuitTransport | null = null
   return {
@@ -38,7 +44,10 @@ export function throughRelays(): { transport: TransportFactory; reserve: Reserva
   }
 }
 
-/** A network that cannot be dialled from outside: it reaches peers through relays, and directly where WebRTC works. */
+/**
+ * Creates the network of a node that has no public address. It reaches peers through relays, and
+ * directly if WebRTC works.
+ */
 export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork> {
   const { transport, reserve } = throughRelays()
   const admission = { admits: (_peer: string): boolean => true }
@@ -49,14 +58,16 @@ export async function createTabNetwork(init: TabNodeInit): Promise<Libp2pNetwork
     announce: [],
     transports: [webSockets(), transport, ...(init.webrtc ? [init.webrtc] : [])],
     gater: {
-      // A room on a school's network has an insecure, private address by nature; the default of browsers refuses both.
+      // A room on a school network has a private, unencrypted address, and libp2p's browser default
+      // denies both kinds.
       denyDialMultiaddr: () => false,
       denyInboundRelayedConnection: (_relay, peer) => !admission.admits(peer.toString())
     },
     connectionManager: {
       maxConnections: MAX_TAB_CONNECTIONS,
       maxParallelDials: MAX_CONCURRENT_DIALS + MAX_RELAYS,
-      // Thirty tabs behind one relay look like one host that is in a hurry.
+      // The default rate limit is per host, and all tabs behind one relay appear to be a single
+      // host.
       inboundConnectionThreshold: MAX_TAB_CONNECTIONS,
       maxIncomingPendingConnections: MAX_LINKS
     },

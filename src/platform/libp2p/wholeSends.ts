@@ -1,8 +1,10 @@
 import type { ConnectionEncrypter, MessageStream } from '@libp2p/interface'
 
 /**
- * The same encryption, whose messages go to the connection in one piece. Noise hands over length and text as two, and a WebSocket makes a message of its own of each: twice the work
- * for both sides and every process between them. A connection is a run of bytes, so that the other side reads the same.
+ * Wraps a connection encrypter so that each encrypted message is written as one buffer. Noise
+ * passes the length prefix and the ciphertext as two buffers, and the WebSocket transport sends
+ * each as a separate message, which doubles the work for both peers and any proxy. The receiver
+ * reads a byte stream and sees no difference.
  */
 export function wholeSends<Components>(create: (components: Components) => ConnectionEncrypter): (components: Components) => ConnectionEncrypter {
   return components => {

@@ -13,7 +13,7 @@ import { CompositeNetwork } from './compositeNetwork'
 let rooms = 0
 let relays: Network[] = []
 
-/** Tabs that have both adapters, around a relay that is no part of the test. */
+/** Runs the contract on tabs that have both adapters. Their relay is not under test. */
 networkContract('the composite of tab-to-tab and libp2p', {
   create: async count => {
     const networkId = `composite-${process.pid}-${++rooms}`
@@ -38,7 +38,7 @@ async function compositeOf(networkId: string, relay: string): Promise<Network> {
   return new CompositeNetwork([new TabNetwork(peerIdOfPublicKey(publicKey.raw), networkId), libp2p])
 }
 
-/** An adapter that does what the test says. */
+/** An adapter whose behaviour the test controls. */
 class Scripted implements Network {
   readonly peerId = 'me'
   handlers: NetworkHandlers | null = null
@@ -78,8 +78,8 @@ class Scripted implements Network {
 const silent: NetworkHandlers = { onGossip: async () => 'accept', onRequest: async (_from, bytes) => bytes, onLinks: () => undefined }
 const fails = (code: RequestError['code']) => () => Promise.reject(new RequestError(code, code))
 
-describe('the composite network', () => {
-  it('judges copies from two adapters once, and gives both the same verdict; a repetition is judged anew (R7)', async () => {
+describe('CompositeNetwork', () => {
+  it('validates duplicates from two adapters once with a shared verdict, and validates a resend again (R7)', async () => {
     const [a, b] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
     const verdicts: Verdict[] = ['ignore', 'accept']
     let judged = 0
@@ -90,7 +90,7 @@ describe('the composite network', () => {
     expect([await deliver(b), await deliver(a), judged]).toEqual(['accept', 'accept', 2])
   })
 
-  it('keeps topics apart', async () => {
+  it('does not deduplicate across topics', async () => {
     const adapter = new Scripted('tab', fails('refused'))
     const topics: string[] = []
     await new CompositeNetwork([adapter, new Scripted('webrtc', fails('refused'))]).start({
@@ -102,7 +102,7 @@ describe('the composite network', () => {
     expect(topics).toEqual(['vote', 'tx'])
   })
 
-  it('asks over the best link, then over the others, but not after a refusal', async () => {
+  it('tries the best link first and falls back to the others, except after a rejection', async () => {
     const relayed = new Scripted('relayed', async () => Uint8Array.of(7))
     const direct = new Scripted('webrtc', fails('unreachable'))
     const both = new CompositeNetwork([relayed, direct])
@@ -116,7 +116,7 @@ describe('the composite network', () => {
     expect(relayed.asked.length).toBe(1)
   })
 
-  it('V054: counts a peer once, and as reached if one way reaches it', async () => {
+  it('reports each peer once, as reached if any adapter reaches it', async () => {
     const [tab, direct] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
     tab.delivery = { sent: ['near'], failed: ['both'] }
     direct.delivery = { sent: ['both', 'near'], failed: ['far'] }
@@ -125,7 +125,7 @@ describe('the composite network', () => {
     expect(await composite.publish('announce', Uint8Array.of(1))).toEqual({ sent: ['near', 'both'], failed: ['far'] })
   })
 
-  it('lives on with the adapters that start, and fails if none does', async () => {
+  it('continues with the adapters that start, and fails if none does', async () => {
     const [tab, broken] = [new Scripted('tab', fails('refused')), new Scripted('webrtc', fails('refused'))]
     broken.failsToStart = true
     const reasons: unknown[] = []

@@ -4,19 +4,28 @@ import type { Delivery, Network, NetworkHandlers, NetworkInfo, PeerId, PeerLink,
 import { RequestError } from '../../node/ports'
 import { compareTransports } from './transports'
 
-/** Messages whose copies from another adapter are still expected. At 50 messages a second this is more than a minute, far beyond any delay. */
+/**
+ * Number of messages remembered to detect duplicates from another adapter. At 50 messages per
+ * second this covers more than a minute, far longer than any delivery delay.
+ */
 const MAX_SEEN_MESSAGES = 4096
 
-/** What is known of one content: the verdicts of its deliveries in order, and how many of them each adapter has brought. */
+/**
+ * The record for one message content: the verdict of each delivery in order, and the number of
+ * deliveries by each adapter.
+ */
 interface Seen {
   verdicts: Promise<Verdict>[]
   brought: number[]
 }
 
 /**
- * Several adapters of one peer as one network: a tab may reach the same peer over WebRTC and over a BroadcastChannel. Publishes over all; hands
- * each message on once, whichever adapter brings it first; asks over the best link, and then over the others.
- * It does not bridge: what one adapter brings is not published over another, for every tab that has both would do the same.
+ * Combines several adapters of one peer into one network, because a tab may reach the same peer
+ * over both WebRTC and a BroadcastChannel. It publishes on all adapters, delivers each message
+ * once, and sends a request over the best link before falling back to the others.
+ *
+ * It does not bridge adapters. If it republished messages from one adapter on another, every tab
+ * with both adapters would do the same.
  */
 export class CompositeNetwork implements Network {
   readonly peerId: PeerId
@@ -24,7 +33,10 @@ export class CompositeNetwork implements Network {
   readonly #seen = new Map<string, Seen>()
   #running: Network[] = []
 
-  /** All of the same peer id, at least one. @param onFailure hears why an adapter does not start while others do */
+  /**
+   * @param networks at least one adapter, all with the same peer id
+   * @param onFailure called with the cause if an adapter fails to start while another succeeds
+   */
   constructor(
     networks: readonly Network[],
     readonly onFailure?: (reason: unknown) => void
@@ -35,7 +47,7 @@ export class CompositeNetwork implements Network {
     this.#networks = networks
   }
 
-  /** Resolves when at least one adapter runs; rejects with the first error if none does. */
+  /** Resolves if at least one adapter starts, and otherwise rejects with the first error. */
   async start(handlers: NetworkHandlers): Promise<void> {
     const outcomes = await Promise.allSettled(this.#networks.map((network, index) => network.start(this.#handlersOf(index, handlers))))
     this.#running = this.#networks.filter((_network, index) => outcomes[index]!.status === 'fulfilled')
@@ -45,7 +57,7 @@ export class CompositeNetwork implements Network {
     handlers.onLinks(this.links())
   }
 
-  /** Who is reached by one way is reached. */
+  /** A peer counts as reached if any adapter reaches it. */
   async publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
     const deliveries = await Promise.all(this.#running.map(network => network.publish(topic, bytes)))
     const sent = new Set(deliveries.flatMap(delivery => delivery.sent))
@@ -58,7 +70,7 @@ export class CompositeNetwork implements Network {
     const end = Date.now() + timeoutMs
     let last = new RequestError('unreachable', `no link to ${peer}`)
     for (const [index, network] of candidates.entries()) {
-      // Each attempt gets its share of what is left, so that a dead first link leaves time for the second.
+      // Split the remaining time evenly, so that a dead first link leaves time for the next one.
       const share = (end - Date.now()) / (candidates.length - index)
       if (share <= 0) break
       try {
@@ -109,8 +121,9 @@ export class CompositeNetwork implements Network {
   }
 
   /**
-   * The nth time that an adapter brings some content is a copy of the nth time that another did. Counting, rather than dropping whatever was
-   * seen before, lets through what a peer repeats on purpose (R7): each adapter drops true copies itself.
+   * Treats the nth delivery of some content by one adapter as a duplicate of its nth delivery by
+   * another. Counting, instead of dropping everything seen before, lets deliberate resends through
+   * (R7). Each adapter already drops its own duplicates.
    */
   #once(index: number, topic: Topic, bytes: Uint8Array, judge: () => Promise<Verdict>): Promise<Verdict> {
     const key = `${topic} ${toHex(sha256(bytes))}`

@@ -1,6 +1,9 @@
 import type { LinkTransport } from '../../node/ports'
 
-/** From best to worst: a direct channel, the same browser, a socket to a server, a detour over a server. */
+/**
+ * The transports from best to worst: direct WebRTC, a tab of the same browser, a WebSocket to a
+ * server, and a link relayed by a server.
+ */
 const ORDER: readonly LinkTransport[] = ['webrtc', 'tab', 'websocket', 'relayed']
 
 /** Negative if `a` is the better transport to the same peer. */

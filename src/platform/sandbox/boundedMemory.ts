@@ -6,7 +6,10 @@
 
 /** Size of a WebAssembly page: fixed by the specification. */
 const PAGE_BYTES = 64 * 1024
-/** Memory of the script interpreter, including its stack and the script's heap: the least that the QuickJS build accepts. */
+/**
+ * Memory of the script interpreter, including its stack and the script's heap: the least that the
+ * QuickJS build accepts.
+ */
 const INTERPRETER_BYTES = 16 * 1024 * 1024
 
 interface WasmMemory {

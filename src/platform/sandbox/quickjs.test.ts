@@ -12,7 +12,7 @@ import { ScriptHost } from './scriptHost'
 import type { SandboxWorker } from './scriptHost'
 import { HOSTILE } from './testing/hostile'
 
-/** Longer than a tab waits: a busy machine must not make an innocent script look guilty. */
+/** Longer than the limit in a tab, so that a busy machine does not get a harmless script killed. */
 const PATIENCE_MS = 2000
 
 const ME = { key: 'aa'.repeat(32), name: 'Moth', balance: 5000, active: true, blocksMade: 1, missed: 0 }
@@ -32,7 +32,9 @@ const VIEW: ScriptView = {
   memory: null
 }
 
-/** Node 20 starts no thread from a TypeScript file; one that has begun can load it. */
+/**
+ * Node 20 cannot start a worker thread from a TypeScript file, but a running thread can load one.
+ */
 const START = `import('tsx/esm/api').then(tsx => { tsx.register(); return import(${JSON.stringify(new URL('./testing/thread.ts', import.meta.url).href)}) })`
 
 function thread(): SandboxWorker {
@@ -47,13 +49,13 @@ function thread(): SandboxWorker {
 
 const good = (run: ScriptRun | Omit<ScriptRun, 'wallMs'>): unknown => (run.result.ok ? JSON.parse(run.result.json) : run.result)
 
-describe('one call of a script', () => {
-  it('sees the view and answers with plain data', async () => {
+describe('a script call', () => {
+  it('receives the view and returns plain data', async () => {
     const sandbox = await openSandbox()
     expect(good(sandbox.run('const decide = ({ height, me }) => ({ produce: height === 7, note: me.name })', VIEW))).toEqual({ produce: true, note: 'Moth' })
   })
 
-  it('is the same each time, chance included, and another one on another head', async () => {
+  it('is deterministic for a given head, including Math.random, and differs for another head', async () => {
     const sandbox = await openSandbox()
     const source = 'let n = 0; function decide() { return { produce: true, memory: [++n, Math.random(), Math.random()] } }'
     const [first, again] = [sandbox.run(source, VIEW), sandbox.run(source, VIEW)]
@@ -61,7 +63,7 @@ describe('one call of a script', () => {
     expect(good(sandbox.run(source, { ...VIEW, head: { ...VIEW.head, hash: 'cd'.repeat(32) } }))).not.toEqual(good(first))
   })
 
-  it('leaves nothing behind for the next one', async () => {
+  it('leaves no state behind for the next call', async () => {
     const sandbox = await openSandbox()
     sandbox.run('globalThis.left = 1; Object.prototype.left = 1; function decide() { return { produce: true } }', VIEW)
     expect(good(sandbox.run('function decide() { return { produce: typeof left === "undefined" && {}.left === undefined } }', VIEW))).toEqual({ produce: true })
@@ -88,7 +90,7 @@ describe('one call of a script', () => {
     ['nothing returned', 'function decide() {}', 'bad-result', null],
     ['a function returned', 'function decide() { return decide }', 'bad-result', null],
     ['the clock is in the view', 'function decide() { return Date.now() }', 'threw', 1]
-  ])('says what is wrong and where: %s', async (_what, source, code, line) => {
+  ])('reports the error code and line: %s', async (_what, source, code, line) => {
     const { result } = (await openSandbox()).run(source, VIEW)
     expect(result).toMatchObject({ ok: false, code, line })
     expect(!result.ok && result.message).not.toBe('')
@@ -115,19 +117,19 @@ describe('the memory limit', () => {
     ['pending promises', 'function decide() { for (;;) Promise.resolve(new Array(100).fill(0)).then(() => {}) }']
   ]
 
-  it.each(GREEDY)('stops %s, and the next script has the whole heap', async (_name, source) => {
+  it.each(GREEDY)('stops %s and leaves the whole heap to the next script', async (_name, source) => {
     const sandbox = await openSandbox()
     expect(sandbox.run(source, VIEW)).toMatchObject({ result: OUT_OF_MEMORY, memoryBytes: SCRIPT_MEMORY_BYTES })
     expect(good(sandbox.run(holding(30, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(30)
   })
 
-  it('lies between 7.75 and 8 MiB of data', async () => {
+  it('is between 7.75 and 8 MiB of data', async () => {
     const sandbox = await openSandbox()
     expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
     expect(sandbox.run(holding(32, `new ArrayBuffer(${MIB / 4})`), VIEW).result).toMatchObject(OUT_OF_MEMORY)
   })
 
-  it('does not shrink over many calls, whatever they leave behind', async () => {
+  it('does not shrink over many calls, even if they leak memory', async () => {
     const sandbox = await openSandbox()
     const littering = `const cycle = { data: new ArrayBuffer(${3 * MIB}) }; cycle.self = cycle
       function decide() { Promise.resolve(new ArrayBuffer(${3 * MIB})).then(() => {}); return true }`
@@ -136,13 +138,13 @@ describe('the memory limit', () => {
     expect(good(sandbox.run(holding(31, `new ArrayBuffer(${MIB / 4})`), VIEW))).toBe(31)
   })
 
-  it('names the line of a single allocation that is too large', async () => {
+  it('reports the line of a single allocation that is too large', async () => {
     const { result } = (await openSandbox()).run(`function decide() {\n  return new ArrayBuffer(${9 * MIB})\n}`, VIEW)
     expect(result).toMatchObject({ ...OUT_OF_MEMORY, line: 2 })
   })
 })
 
-describe('the examples run as they are', () => {
+describe('the example scripts', () => {
   const bounds = { personality: personalityOf('lawful'), spendLeft: 500 }
   const others = ['bb', 'cc'].map(key => ({ ...ME, key: key.repeat(32), name: key, blocksMade: 3 }))
   const opinions = [false, true].map(approves => ({ height: 6, maker: ME.key, judge: others[0]!.key, approves, score: approves ? 10 : -10 }))
@@ -177,7 +179,7 @@ describe('the examples run as they are', () => {
     }
   ]
 
-  it.each(EXAMPLES)('%s decides within its bounds, height after height', async name => {
+  it.each(EXAMPLES)('%s returns valid decisions within its limits over a series of views', async name => {
     const source = readFileSync(new URL(`../../../public/agents/${name}.js`, import.meta.url), 'utf8')
     const sandbox = await openSandbox()
     let memory: unknown = null
@@ -192,14 +194,14 @@ describe('the examples run as they are', () => {
   })
 })
 
-describe('hostile scripts, in a thread of its own', () => {
+describe('hostile scripts in a worker thread', () => {
   const host = new ScriptHost(thread, systemClock, PATIENCE_MS)
   afterAll(() => host.stop())
 
   it.each(HOSTILE)('$name', async ({ source, ends }) => {
     const run = await host.run(source, VIEW)
     expect(ends).toContain(run.result.ok ? 'decides' : run.result.code)
-    // Whatever it was, the next script is not its victim.
+    // The hostile script must not affect the next one.
     expect(good(await host.run('function decide() { return { produce: true } }', VIEW))).toEqual({ produce: true })
   })
 
@@ -208,7 +210,7 @@ describe('hostile scripts, in a thread of its own', () => {
     expect(run.result).toMatchObject({ ok: false, code: 'out-of-memory' })
   })
 
-  it('sees nothing of its host', async () => {
+  it('exposes no host globals to a script', async () => {
     const escape = HOSTILE.find(({ name }) => name === 'constructor escape')!
     expect(good(await host.run(escape.source, VIEW))).toEqual({ produce: true, note: '' })
   })

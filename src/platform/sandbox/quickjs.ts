@@ -1,8 +1,11 @@
 /**
- * One call of a person's script in QuickJS compiled to WebAssembly: an interpreter without clock, network, timers or any object of the host. Each call has a runtime of its own, so
- * nothing that a script does to its globals outlives it; what it wants to remember it returns. Fuel is counted in steps of the interpreter, not in time, so a run can be repeated.
+ * Runs a user's script in QuickJS compiled to WebAssembly, with no access to the clock, the
+ * network, timers or any host object. Each call gets its own runtime, so changes to globals do not
+ * persist and a script must return any state that it wants to keep. Fuel is counted in interpreter
+ * steps rather than time, which makes runs reproducible.
  *
- * Some builtins (long integers, regular expressions) do not look at the fuel while they work. The host of the worker has the last word on them (scriptHost.ts).
+ * Some built-ins (big integers, regular expressions) do not check the fuel while they run. The time
+ * limit in scriptHost.ts covers those.
  */
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core'
 import type { QuickJSContext, QuickJSHandle, QuickJSRuntime, QuickJSWASMModule } from 'quickjs-emscripten-core'
@@ -12,25 +15,31 @@ import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/vi
 import { createBoundedMemory } from './boundedMemory'
 import type { BoundedMemory } from './boundedMemory'
 
-/** Fuel of a script, in looks at it, each after ten thousand loops and calls of the interpreter: some 60 ms on the machine this was measured on. */
+/**
+ * Fuel for one script call, in interrupt checks. The interpreter performs one check per ten
+ * thousand loop iterations and calls, so this is about 60 ms on the machine used for measuring.
+ */
 export const FUEL = 200
-/** Stack of a script: some thousand plain calls. */
+/** Stack size of a script, enough for a few thousand simple nested calls. */
 const STACK_BYTES = 256 * 1024
-/** Characters of an answer that leave the sandbox: memory, note and transfers fit several times over. */
+/**
+ * Maximum length of a script's JSON result, in characters. This is several times what its memory,
+ * note and transfers need.
+ */
 const MAX_ANSWER_LENGTH = 16_384
-/** Characters of an error message that are shown. */
+/** Error messages from a script are truncated to this many characters. */
 const MAX_MESSAGE_LENGTH = 300
 
 export type SandboxRun = Omit<ScriptRun, 'wallMs'>
 
 export interface Sandbox {
-  /** @throws whatever the interpreter's own host code throws: after that this sandbox is of no use any more */
+  /** @throws any error from the interpreter's host code, after which this sandbox is unusable */
   run(source: string, view: ScriptView): SandboxRun
 }
 
 export async function openSandbox(): Promise<Sandbox> {
   const memory = createBoundedMemory()
-  // The cast bridges the DOM's type of a memory and ours, which also compiles for the server.
+  // The cast converts our memory type, which also compiles for the server, to the DOM type.
   const module = await newQuickJSWASMModuleFromVariant(newVariant(releaseSync, { wasmMemory: memory.wasmMemory as never }))
   // This context is never disposed: it holds the ballast for as long as the module lives.
   const holder = module.newContext({ intrinsics: INTRINSICS })
@@ -53,7 +62,10 @@ const BALLAST = `
 
 const OUT_OF_MEMORY = `The script needed more than its ${SCRIPT_MEMORY_BYTES / 1024 / 1024} MiB of memory. Keep fewer or smaller arrays, strings and objects.`
 
-/** No Date: time is in the view. The interpreter needs Eval to load a script at all. */
+/**
+ * The built-ins available to scripts. `Date` is disabled because the view provides the time. The
+ * interpreter needs `Eval` to load a script.
+ */
 const INTRINSICS = {
   BaseObjects: true,
   Date: false,
@@ -69,8 +81,9 @@ const INTRINSICS = {
 }
 
 /**
- * Runs before the script and keeps what it needs out of the script's reach. Chance comes from the view, so that a dry run and the run are the same. `decide` may be a function or a
- * constant: both are found by name.
+ * Runs before the script and captures the built-ins that the host needs, so the script cannot
+ * tamper with them. `Math.random` is seeded from the view, so a dry run gives the same result as
+ * the real run. `decide` is looked up by name and may be a function declaration or a constant.
  */
 const PRELUDE = `(() => {
   const { parse, stringify } = JSON, { freeze, values } = Object
@@ -171,9 +184,13 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
   }
 }
 
-/** @param otherwise what it is when it is neither fuel nor memory; a syntax error that is none was thrown while the script was loaded */
+/**
+ * Converts a value thrown by the script into a failure result.
+ * @param defaultCode the code to use unless the script ran out of fuel or memory. 'syntax' becomes
+ *   'threw' if the error thrown during loading is not a `SyntaxError`.
+ */
 function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, otherwise: 'syntax' | 'threw'): ScriptRun['result'] {
-  // Out of fuel: nothing of the script's may run any more, not even to say what it is.
+  // Check the fuel first, because reading the error's properties can run the script's getters.
   if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'It used up its fuel: too many steps for one decision.', line: null }
   const name = textOf(context, error, 'name')
   const message = textOf(context, error, 'message')
@@ -184,7 +201,10 @@ function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, 
   return { ok: false, code, message: `${name === '' ? 'It threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }
 }
 
-/** A property of something that the script threw, if it is a text. Getters run on what is left of the fuel. */
+/**
+ * Reads a property of a value that the script threw, or returns '' if it is not a string. Getters
+ * run on the remaining fuel.
+ */
 function textOf(context: QuickJSContext, from: QuickJSHandle, key: string): string {
   if (context.typeof(from) === 'string') return key === 'message' ? context.getString(from) : ''
   if (context.typeof(from) !== 'object') return ''

@@ -4,7 +4,7 @@ import { ScriptHost } from './scriptHost'
 
 const DECISION = { result: { ok: true, json: '{}' }, fuelMilli: 1, memoryBytes: 1 }
 
-/** A host whose workers the test controls. */
+/** Creates a host with fake workers that the test controls. */
 function hostWith(clock = systemClock) {
   const workers = []
   const host = new ScriptHost(() => {
@@ -23,7 +23,7 @@ describe('the time limit of a script', () => {
     ['a laptop', 20, 350],
     ['a slow phone', 200, 2000],
     ['a device that stalled during the warm-up', 9000, 3000]
-  ])('follows the warm-up on %s', async (_device, warmUpMs, limitMs) => {
+  ])('scales with the warm-up time on %s', async (_device, warmUpMs, limitMs) => {
     const { host, workers } = hostWith()
     const run = host.run('', {})
     await vi.advanceTimersByTimeAsync(warmUpMs)
@@ -51,7 +51,7 @@ describe('the time limit of a script', () => {
   })
 })
 
-describe('a sandbox that fails', () => {
+describe('sandbox failures', () => {
   it('reports why the interpreter did not load, and tries again on the next call', async () => {
     const { host, workers } = hostWith()
     const first = host.run('', {})

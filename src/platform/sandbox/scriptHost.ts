@@ -1,6 +1,7 @@
 /**
- * `ScriptRunner` over a worker that holds the interpreter. The worker is ended when it does not answer in time: that needs nothing from the script, so it is the last word on it. The next
- * call starts a new one. Nothing of the node waits for any of this.
+ * A `ScriptRunner` that runs the interpreter in a worker. A worker that does not respond in time is
+ * terminated, which needs no cooperation from the script, and the next call starts a new one. The
+ * node never blocks on a script.
  */
 import type { ScriptFailure, ScriptRun, ScriptView } from '../../agent/script/view'
 import type { Clock } from '../../node/clock'
@@ -8,18 +9,30 @@ import type { ScriptRunner } from '../../node/ports'
 import type { SandboxRun } from './quickjs'
 import type { SandboxJob, SandboxNote } from './serve'
 
-/** Time limit of one script call on a fast device: six times as long as a plain loop takes to use up its fuel on a laptop. */
+/**
+ * Time limit of one script call on a fast device: six times as long as a plain loop takes to use up
+ * its fuel on a laptop.
+ */
 const MIN_WALL_MS = 350
-/** Time limit of one script call on the slowest device: it bounds the processor time that a hostile script can waste per block. */
+/**
+ * Time limit of one script call on the slowest device: it bounds the processor time that a hostile
+ * script can waste per block.
+ */
 const MAX_WALL_MS = 3000
-/** Time limit of one script call, in multiples of the interpreter's warm-up on this device: the warm-up is a typical script on a cold interpreter. */
+/**
+ * Time limit of one script call, in multiples of the interpreter's warm-up on this device: the
+ * warm-up is a typical script on a cold interpreter.
+ */
 const WALL_PER_WARM_UP = 10
-/** Consecutive timers that make up the time limit: a stall of this thread or a suspended device then costs a script only one of them. */
+/**
+ * Consecutive timers that make up the time limit: a stall of this thread or a suspended device then
+ * costs a script only one of them.
+ */
 const WALL_SLICES = 5
-/** Loading the interpreter, ms: half a megabyte on a slow line. */
+/** Time allowed for loading the interpreter, enough for half a megabyte on a slow connection. */
 const LOAD_MS = 20_000
 
-/** A worker, as far as a host needs one. */
+/** The part of a worker's interface that `ScriptHost` needs. */
 export interface SandboxWorker {
   post(job: SandboxJob): void
   /** Called once, before the first job. */
@@ -38,19 +51,19 @@ interface Open {
 export class ScriptHost implements ScriptRunner {
   #open: Open | null = null
   #nextId = 1
-  /** The call under way: settles it, and forgets it. */
+  /** Resolves the call in progress and then resets itself to null. */
   #settle: ((run: ScriptRun) => void) | null = null
-  /** What to do with the answer to the job that is posted. */
+  /** Handles the worker's result for the posted job. */
   #answer: ((id: number, run: SandboxRun) => void) | null = null
 
-  /** @param minWallMs the time limit on a fast device */
+  /** @param minTimeLimitMs the time limit on a fast device */
   constructor(
     readonly spawn: () => SandboxWorker,
     readonly clock: Clock,
     readonly minWallMs = MIN_WALL_MS
   ) {}
 
-  /** One call at a time: a second one while the first is under way is refused. */
+  /** Runs one call at a time. A call made while another is in progress fails with 'unavailable'. */
   async run(source: string, view: ScriptView): Promise<ScriptRun> {
     if (this.#settle !== null) return failed('unavailable', 'The sandbox is busy with another call.', 0)
     return new Promise(resolve => {
@@ -65,7 +78,7 @@ export class ScriptHost implements ScriptRunner {
   async #begin(job: SandboxJob): Promise<void> {
     const open = (this.#open ??= this.#start())
     const limitMs = await open.ready
-    // Stopped while it was loading: the call has been settled.
+    // If the host was stopped while the worker was loading, the call has already been resolved.
     if (this.#settle === null || open !== this.#open) return
     const startedAt = this.clock.now()
     const message = `The script was stopped: it made no decision within ${limitMs} ms. Look for an endless loop, or do less work per call.`

@@ -1,4 +1,6 @@
-/** The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order. */
+/**
+ * The worker's side of the sandbox: opens and warms up the interpreter, then runs jobs in order.
+ */
 import type { ScriptView } from '../../agent/script/view'
 import { systemClock } from '../systemClock'
 import { openSandbox } from './quickjs'

@@ -5,7 +5,7 @@ import { AS_WRITTEN } from './index'
 import { linesOf } from './report'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign }
-/** A run is its seed: what two tests look at is run once. */
+/** Runs are deterministic, so tests share the outcome of each run. */
 const outcomes = new Map<string, ReturnType<(typeof AS_WRITTEN)[number]['run']>>()
 function stored(entry: (typeof AS_WRITTEN)[number], sound: boolean) {
   const name = `${entry.id} ${sound}`
@@ -14,7 +14,7 @@ function stored(entry: (typeof AS_WRITTEN)[number], sound: boolean) {
   return known
 }
 
-/** What the checkers say about some of them. */
+/** The invariant that the checkers report, for the rules that violate one. */
 const BREAKS: Record<string, string> = {
   'revote-without-lock': 'S1',
   'tally-all-hashes': 'S3',
@@ -24,26 +24,26 @@ const BREAKS: Record<string, string> = {
   'personality-approves-invalid': 'S4'
 }
 
-describe.each(AS_WRITTEN.map(entry => [entry.id, entry] as const))('as written (PROTOCOL §3): %s', (_, entry) => {
-  it('the failure is there with the rule as written', () => {
+describe.each(AS_WRITTEN.map(entry => [entry.id, entry] as const))('flawed rule %s (PROTOCOL §3)', (_, entry) => {
+  it('fails with the flawed rule', () => {
     const outcome = stored(entry, false)
     expect(outcome.failed, linesOf(entry, outcome).join('; ')).toBe(true)
     const invariant = BREAKS[entry.id]
     if (invariant !== undefined) expect(outcome.violation).toMatch(new RegExp(`^${invariant}:`))
   })
 
-  it('and gone with the sound one, on the same seed, with no invariant broken', () => {
+  it('neither fails nor violates an invariant with the sound rule on the same seed', () => {
     const outcome = stored(entry, true)
     expect(outcome.failed, linesOf(entry, outcome).join('; ')).toBe(false)
     expect(outcome.violation).toBeNull()
   })
 })
 
-describe('on a shipped family, with its other rules in force (PROTOCOL §3)', () => {
+describe('flawed rules in shipped families (PROTOCOL §3)', () => {
   const shipped = AS_WRITTEN.flatMap(entry =>
     Object.entries(entry.shipped).map(([family, seed]) => ({ name: `${entry.id} on ${family}, seed ${seed}`, entry, family, seed }))
   )
-  it.each(shipped)('$name: the failure is there, and gone with the sound rule', ({ entry, family, seed }) => {
+  it.each(shipped)('$name: fails with the flawed rule but not with the sound rule', ({ entry, family, seed }) => {
     const written = entry.run(false, seed, { ...platform, family })
     expect(written.failed, linesOf(entry, written).join('; ')).toBe(true)
     const sound = entry.run(true, seed, { ...platform, family })
@@ -52,8 +52,8 @@ describe('on a shipped family, with its other rules in force (PROTOCOL §3)', ()
   })
 })
 
-describe('rules as written, all of them', () => {
-  it('M043, F-08: who approves only its own block gives one approval and no height; who approves what is valid gives a quorum', () => {
+describe('flawed rules', () => {
+  it('own-block-only gets one approval and no final block, while the sound rule reaches a quorum', () => {
     const entry = AS_WRITTEN.find(each => each.id === 'own-block-only')!
     expect(stored(entry, false).figures).toMatchObject({ approvals: 1, heights: 0 })
     const sound = stored(entry, true).figures
@@ -61,12 +61,12 @@ describe('rules as written, all of them', () => {
     expect(sound.heights).toBeGreaterThan(20)
   })
 
-  it('a run is its seed: the same figures again', () => {
+  it('give the same outcome for the same seed', () => {
     const entry = AS_WRITTEN.find(each => each.id === 'revote-without-lock')!
     expect(entry.run(false, 5, platform)).toEqual(entry.run(false, 5, platform))
   })
 
-  it('each switch has a name of its own, and what the checkers say is known of rules that there are', () => {
+  it('have unique ids, and every expected violation belongs to an existing rule', () => {
     const ids = AS_WRITTEN.map(({ id }) => id)
     expect(new Set(ids).size).toBe(ids.length)
     expect(ids).toEqual(expect.arrayContaining(Object.keys(BREAKS)))

@@ -1,65 +1,71 @@
 /**
- * "As written": rules of the first designs of the families that do not hold, each behind a switch.
- * With the switch on, the real node runs with that one rule; with it off, everything is as it
- * should be. They live in the simulator and nowhere else: nothing that a live network runs may
- * import them.
+ * Defines flawed rules: rules from the original designs of the families that turn out to be unsafe
+ * or to stall. Each can be run on real nodes, either with that single flawed rule or with its sound
+ * replacement. Flawed rules exist only in the simulator, and code that runs on a live network must
+ * never import them.
  */
 import type { Simulation, SimObserver, SimPlatform } from '../simulation'
 
-/** Looks on while a switch runs. @returns what it wants to see of a simulation that is about to begin; null: nothing */
+/**
+ * Called for each simulation that a rule is about to start.
+ * @returns an observer for that simulation, or null to ignore it
+ */
 export type Onlooker = (simulation: () => Simulation) => SimObserver | null
 
 /**
- * Where a switch runs: what the host gives, on which shipped family instead of the lab's plain
- * one, and who looks on.
+ * The environment of a run: the host platform, optionally a shipped family to use instead of the
+ * plain one, and optionally an observer.
  */
 export type Stage = SimPlatform & { readonly family?: string; readonly onlooker?: Onlooker }
 
-/** What a run measured. Integers, except for shares. */
+/** The values that a run measured. All are integers, except percentages. */
 export type Figures = Readonly<Record<string, number>>
 
-/** How to read one figure. */
+/** Describes how to display one measurement. */
 export interface Measure {
   label: string
   unit: '' | '%' | 's'
-  /** What a formula or a small model says about the rule as written. */
+  /** The value that a formula or a small model predicts for the flawed rule. */
   expected?: string
 }
 
 export interface Outcome {
   figures: Figures
-  /** The failure that this switch is about was seen. */
+  /** Whether the rule's characteristic failure occurred. */
   failed: boolean
-  /** The first invariant that broke, with its detail (checkers.ts); null: none. */
+  /** The first invariant violation with its details (see checkers.ts), or null. */
   violation: string | null
 }
 
-/** Which family's design has the rule. `all`: it concerns the core. */
+/** The family whose original design had the rule, or `all` for a rule of the core protocol. */
 export type Origin = 'chaos' | 'midnight' | 'spacetime' | 'vision' | 'all'
 
 export interface AsWritten {
   id: string
   family: Origin
-  /** The rule as it was written, in one sentence. */
+  /** The flawed rule in one sentence. Shown to students. */
   seedRule: string
-  /** What stands in its place, in one sentence. */
+  /** The sound replacement in one sentence. Shown to students. */
   soundRule: string
-  /** What is seen with the rule as written. */
+  /** What goes wrong under the flawed rule. Shown to students. */
   seen: string
-  /** The simulator seed that shows it. */
+  /** A simulator seed that reproduces the failure. */
   storedSeed: number
   /**
-   * Shipped families on which the failure is seen with all of the family's own rules in force but
-   * the one that is switched, and the stored seed of each. Empty where the rule in question is the
-   * family's: then the lab has a plain family with nothing but that rule.
+   * The shipped families in which the failure also occurs when only this rule is replaced, each
+   * with a seed that reproduces it. Empty if the rule is specific to one family. Such a rule runs
+   * only on a plain family that adds nothing else.
    */
   shipped: Readonly<Record<string, number>>
-  /** By the names of the figures, in the order in which they are shown. */
+  /** Keyed by measurement name, in display order. */
   measures: Readonly<Record<string, Measure>>
   run(soundRule: boolean, seed: number, stage: Stage): Outcome
 }
 
-/** Lets the compiler hold figures and measures against each other. */
+/**
+ * Defines a flawed rule, and lets the compiler check that `measures` matches the measurements that
+ * `run` returns.
+ */
 export function asWritten<F extends Figures>(
   entry: Omit<AsWritten, 'measures' | 'run' | 'shipped'> & {
     shipped?: AsWritten['shipped']

@@ -1,4 +1,7 @@
-/** Seed 000: personalities decide, about validity too, and for as long as they like. */
+/**
+ * Flawed rules from the original chaos design, in which personalities decide whether a block is
+ * valid and may reject it indefinitely.
+ */
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
 import { equalBytes } from '../../core/bytes'
@@ -9,12 +12,16 @@ import { onStage, openLab } from './lab'
 import type { Room } from './lab'
 import type { RoundsArguments } from './rules'
 
-/** The node that pays itself too much. */
+/** The Byzantine node, which overpays itself. */
 const CHEAT = 3
-/** What a block really earns its maker is a thousandth of this. */
+/** A thousand times the real block reward. */
 const LOOT = 1_000_000n
 
-/** The cheat runs by rules of its own. Whoever lets a personality decide believes what the cheat's blocks say about the state after them. */
+/**
+ * Returns rounds in which the adversary executes blocks with an inflated reward. If
+ * `trustsClaimedState` is set, the other nodes accept the adversary's resulting state without
+ * executing the block.
+ */
 function withCheat(room: Room, believed: boolean): typeof RankedRounds {
   const own = room.stage
   const cheat = room.signers[CHEAT]!.publicKey
@@ -66,15 +73,15 @@ export const approvesInvalid = asWritten({
   failed: ({ invalid }) => invalid > 0
 })
 
-// -------------------------------------------------------------------------------------------------------------------- a veto
+// ---------------------------------------------------------------------------------- unlimited veto
 
-/** The proposer that half of the room cannot stand, and that half. */
+/** The disliked proposer, and the two nodes that dislike it. */
 const DISLIKED = 3
 const SULKING: readonly number[] = [0, 1]
 /** The longest delay that R8 allows. */
 const LONGEST_TASTE = 7
 
-/** Whoever dislikes a block never votes for it. */
+/** Rounds in which a node never votes for a block that it dislikes. */
 class VetoRounds extends RankedRounds {
   protected override tasteOf(entry: BlockEntry): number {
     return super.tasteOf(entry) > 0 ? Infinity : 0

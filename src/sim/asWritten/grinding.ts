@@ -1,4 +1,7 @@
-/** A proposer that tries many contents of its block and shows the one that suits it best. */
+/**
+ * A grinding proposer, which tries many variants of its block and publishes the most favourable
+ * one.
+ */
 import { compareBytes, equalBytes, u32le } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { buildBlock } from '../../core/chain/execute'
@@ -11,8 +14,9 @@ import type { Header } from '../../core/schema'
 import type { RoundsArguments } from './rules'
 
 /**
- * The real rounds, in which one node grinds. Only for runs without transactions: the blocks that it weighs are empty.
- * @param worth what it wants least of, compared as bytes
+ * Returns the real rounds with one grinding node. Use it only in runs without transactions, because
+ * the variants are scored as empty blocks.
+ * @param score The grinder picks the variant with the lowest score, compared as bytes.
  */
 export function grinding(grinder: Signer, variants: number, worth: (header: Header, rules: ChainRules) => Uint8Array): typeof RankedRounds {
   return class extends RankedRounds {
@@ -29,7 +33,7 @@ export function grinding(grinder: Signer, variants: number, worth: (header: Head
       return { wakeAt, actions: actions.map(action => (action.do === 'propose' ? { ...action, turn: this.#best(action.parent, action.turn, now) } : action)) }
     }
 
-    /** The claim is covered by the block's hash and by nothing that has to be executed again. */
+    /** Varies only the claim, which changes the block hash without requiring re-execution. */
     #best(parent: BlockEntry, turn: Turn, now: number): Turn {
       const { rules } = this.tree
       const timestamp = rules.familyOf(parent.state!).timestamp(parent.state!, turn, now)

@@ -1,4 +1,4 @@
-/** All switches, in the order of the protocol's table. */
+/** All flawed rules, in the order of the table in docs/PROTOCOL.md. */
 import type { AsWritten } from './asWritten'
 import { approvesInvalid, vetoForEver } from './chaos'
 import { leaderOnly, lowestBlockHash, ownBlockOnly, receivedVotesOnly, revoteWithoutLock, tallyAllHashes } from './midnight'

@@ -1,4 +1,7 @@
-/** How a switch runs: the real simulation on a calm network, with other rules where the switch says so, and an onlooker that counts. */
+/**
+ * Runs one trial of a flawed or sound rule: a real simulation on a fault-free network with some
+ * rules replaced, plus an observer that collects the results.
+ */
 import { toHex } from '../../core/bytes'
 import type { RankedRounds } from '../../core/consensus/rankedRounds'
 import type { Signer } from '../../core/crypto/ed25519'
@@ -18,28 +21,37 @@ import { parallelFamily } from './labFamily'
 import { Violation } from '../violation'
 import type { Invariant } from '../violation'
 
-/** The people in a run: keys by number, so that a rule can tell who plays which part. */
+/**
+ * The participants of a trial. Keys are indexed by node number, so that a rule can assign roles to
+ * nodes.
+ */
 export interface Room {
   readonly signers: readonly Signer[]
   readonly genesis: Genesis
-  /** -1: not one of the founders. */
+  /** Returns the node number, or -1 if the key is not a founder's. */
   indexOf(publicKey: Uint8Array): number
-  /** The family on whose stage a rule of the core is tried: a shipped one, or the lab's with parallel creation. */
+  /**
+   * The family on which a rule of the core protocol is tested: a shipped family, or the plain
+   * family with parallel proposals.
+   */
   readonly stage: Family
 }
 
 export interface LabSetup {
   seed: number
   nodes: number
-  /** The run ends at the first two final blocks of one height: a node that is shown the other one has no way to go on. */
+  /**
+   * Ends the run as soon as two blocks are final at one height, because a node that receives the
+   * conflicting block cannot continue.
+   */
   endsAtFork?: boolean
-  /** The family of all nodes and of the checkers. */
+  /** Creates the family that all nodes and the checkers use. */
   family: (config: ChainConfig, genesis: Genesis, room: Room) => Family
-  /** Other rules of the round. Called once, when the keys are known. */
+  /** Replaces the consensus rounds. Called once, when the keys are known. */
   rounds?: (room: Room) => typeof RankedRounds
   mutant?: Omit<Mutant, 'name' | 'breaks' | 'finds' | 'rounds'>
   scenario?: Partial<Scenario>
-  /** What goes wrong, and when, in the place of what the scenario and the seed would plan. */
+  /** An explicit fault plan, used instead of the plan derived from the scenario and seed. */
   plan?: FaultPlan
 }
 
@@ -47,7 +59,7 @@ interface Final {
   node: number
   height: number
   hash: string
-  /** Number of the node that made it. */
+  /** The node number of the block's proposer. */
   proposer: number
   rank: number
   at: number
@@ -59,17 +71,26 @@ interface Proposed {
   hash: string
 }
 
-/** What the block tree says when a quorum wants it to leave a final block; it stops the node. */
+/**
+ * The text of the assertion that halts a node when a quorum finalises a block that conflicts with
+ * its final chain. It must match the message in blockTree.ts.
+ */
 const REFUSES_FORK = 'finality moves forward along one branch'
 
-/** A run under way. Violations are collected instead of ending it: what matters here is how far a broken rule goes. */
+/**
+ * A running trial. Violations are collected instead of ending the run, to show how much damage a
+ * flawed rule does.
+ */
 export class Lab {
   readonly simulation: Simulation
   readonly finals: Final[] = []
   readonly proposals: Proposed[] = []
   readonly violations: Violation[] = []
   #room: Room | null = null
-  /** Nodes that stopped because a quorum made a block final beside their own final one. */
+  /**
+   * The number of nodes that halted because a quorum finalised a block that conflicts with their
+   * final chain.
+   */
   refusals = 0
   #ended = false
 
@@ -78,9 +99,10 @@ export class Lab {
     let signers: readonly Signer[] = []
     const scenario: Scenario = {
       ...STANDARD,
-      // By newer rules the authority would anchor the room where a rule fails.
+      // Under newer rule versions, the authority would issue a recovery checkpoint and hide the
+      // failure.
       rules: STATE_VERSION,
-      // What fails here fails by its rule: no faults, no traffic, exact clocks.
+      // Use no faults, no transactions and exact clocks, so that only the rule can cause a failure.
       ...CALM,
       transfersPerMinute: 0,
       socialPerMinute: 0,
@@ -131,7 +153,7 @@ export class Lab {
     return this.#room
   }
 
-  /** @param until virtual milliseconds since the start */
+  /** @param until Virtual time since the start, in ms. */
   runUntil(until: number): this {
     if (this.#ended) return this
     try {
@@ -145,12 +167,15 @@ export class Lab {
     return this
   }
 
-  /** The first violation of one of these invariants, or of any. */
+  /**
+   * Returns the message of the first violation of the given invariants, or of any invariant if none
+   * is given.
+   */
   violation(...invariants: Invariant[]): string | null {
     return this.violations.find(({ invariant }) => invariants.length === 0 || invariants.includes(invariant))?.message ?? null
   }
 
-  /** Final height of each node. */
+  /** Returns the final height of each node. */
   heights(): number[] {
     return this.simulation.nodes.map(node => node.core.tree.final.height)
   }
@@ -159,14 +184,14 @@ export class Lab {
     return Math.max(...this.heights())
   }
 
-  /** Heights at which two nodes hold two different blocks final. */
+  /** Counts the heights at which nodes finalised different blocks. */
   forkedHeights(): number {
     const hashes = new Map<number, Set<string>>()
     for (const { height, hash } of this.finals) hashes.set(height, (hashes.get(height) ?? new Set()).add(hash))
     return [...hashes.values()].filter(({ size }) => size > 1).length
   }
 
-  /** The smallest number of signatures that made a block final, over all nodes and kept heights. */
+  /** Returns the fewest signatures in any finalisation certificate that a node still retains. */
   fewestVotes(): number {
     let fewest = this.simulation.nodes.length
     for (const { core } of this.simulation.nodes) {
@@ -178,27 +203,27 @@ export class Lab {
     return fewest
   }
 
-  /** The final chain as the first node that knows a height has it. */
+  /** Returns the final chain, taking each height from the first node that finalised it. */
   chain(): Final[] {
     const byHeight = new Map<number, Final>()
     for (const final of this.finals) if (!byHeight.has(final.height)) byHeight.set(final.height, final)
     return [...byHeight.values()].sort((a, b) => a.height - b.height)
   }
 
-  /** Percentage of the final heights whose block this node made. */
+  /** Returns the percentage of final blocks that the node proposed. */
   shareOf(node: number): number {
     const chain = this.chain()
     return percent(chain.filter(({ proposer }) => proposer === node).length, chain.length)
   }
 
-  /** The same of the heights after its first block. */
+  /** Like `shareOf`, but counts only the heights after the node's first final block. */
   shareAfterFirst(node: number): number {
     const chain = this.chain()
     const after = chain.slice(chain.findIndex(({ proposer }) => proposer === node) + 1)
     return percent(after.filter(({ proposer }) => proposer === node).length, after.length)
   }
 
-  /** Seconds at the end of the run in which nothing became final. */
+  /** Returns the whole seconds since any node last finalised a block. */
   silentSeconds(): number {
     const last = Math.max(0, ...this.finals.map(({ at }) => at))
     return Math.floor((this.simulation.now - SIM_EPOCH_MS - last) / 1000)
@@ -209,10 +234,10 @@ export function openLab(setup: LabSetup, stage: Stage): Lab {
   return new Lab(setup, stage)
 }
 
-/** The family of a rule that is the core's: whatever stands on the stage. */
+/** Selects the room's base family unchanged, for testing a rule of the core protocol. */
 export const onStage: LabSetup['family'] = (_config, _genesis, { stage }) => stage
 
-/** With one decimal. */
+/** Returns a percentage rounded to one decimal place. */
 export function percent(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((1000 * part) / whole) / 10
 }

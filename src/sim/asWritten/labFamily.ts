@@ -1,4 +1,7 @@
-/** The family that the switches change: as plain as a family can be, so that one changed rule is all that differs between two runs. */
+/**
+ * A minimal family on which flawed rules are tested, so that two runs differ only in the rule under
+ * test.
+ */
 import { u32le } from '../../core/bytes'
 import { taggedHash } from '../../core/crypto/hash'
 import { byTicket, checkKnownRank, familyDefaults, NO_CLAIM, perParent, rankIn, slotAfterStart } from '../../core/families/common'
@@ -7,19 +10,23 @@ import { checkGridTimestamp } from '../../core/families/grid'
 import type { ChainConfig, Genesis } from '../../core/schema'
 import type { WorldState } from '../../core/state/worldState'
 
-/** An order of the registered agents that depends on the seed chain and on nothing that a proposer can vary. */
+/**
+ * Ranks agents by tickets that depend only on the beacon and their keys, so a proposer cannot
+ * influence the order.
+ */
 export function byTicketOf(seed: Uint8Array, agents: readonly { publicKey: Uint8Array }[]): RankedProposer[] {
   return agents.map(({ publicKey }) => ({ publicKey, ticket: taggedHash('lab-ticket', seed, publicKey) })).sort(byTicket)
 }
 
-/** R1's seed of the height after `parent`. */
+/** Returns the beacon that ranks the proposers of the height after `parent` (R1). */
 export function rankSeedOf(parent: WorldState): Uint8Array {
   return parent.chain.previousSeed
 }
 
 /**
- * Every registered agent is ranked; who has rank r speaks r slots after the start, and gets votes then.
- * @param ranking best first; by tickets of the seed chain unless told
+ * Creates a family that ranks every registered agent. The agent at rank r proposes, and receives
+ * votes, r slots after the round starts.
+ * @param ranking Returns the proposers, best first. Defaults to ranking by beacon tickets.
  */
 export function plainFamily(
   config: ChainConfig,
@@ -41,12 +48,14 @@ export function plainFamily(
   }
 }
 
-/** The same where all speak at the start (parallel creation): ranks order only the votes. */
+/**
+ * Like `plainFamily`, but all agents propose at the start of the round. Ranks only order the votes.
+ */
 export function parallelFamily(config: ChainConfig, genesis: Genesis): Family {
   return { ...plainFamily(config, genesis), proposalTime: (_parent, _turn, _self, clock) => clock.start }
 }
 
-/** Of 2³² values, as the seeds draw: the first four bytes of a hash. */
+/** Draws a 32-bit number from the first four bytes of a hash, as the original designs do. */
 export function drawOf(seed: Uint8Array, number: number): number {
   const hash = taggedHash('lab-draw', u32le(number), seed)
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0

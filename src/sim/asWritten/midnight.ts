@@ -1,4 +1,7 @@
-/** Seed 001: parallel creation at midnight, and its three ways to pick a block. */
+/**
+ * Flawed rules from the original midnight design, in which all nodes propose in parallel: its three
+ * ways to choose a block, and mistakes in approving blocks and counting votes.
+ */
 import { compareBytes, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
@@ -18,7 +21,9 @@ import { byTicketOf, plainFamily, rankSeedOf } from './labFamily'
 import { declareFinal, mostVoted, OnePhaseRounds, selfOf, SingleVoteRounds, votersAt, weightOf } from './rules'
 import type { RoundsArguments } from './rules'
 
-/** Approves of nothing but its own block, and of that only while it is the canonical one. */
+/**
+ * Rounds in which a node approves only its own block, and only while that block is the best one.
+ */
 class OwnBlockOnly extends RankedRounds {
   readonly #own: string
 
@@ -57,14 +62,17 @@ export const ownBlockOnly = asWritten({
   failed: ({ heights, approvals }) => heights === 0 && approvals === 1
 })
 
-// ------------------------------------------------------------------------------------------------------ option A: lowest hash
+// --------------------------------------------------------------------------- option A: lowest hash
 
-/** The node that tries contents. */
+/** The node that grinds its block hash. */
 const GRINDER = 0
-/** Contents that it tries per block. */
+/** The number of variants that the grinder tries per block. */
 const VARIANTS = 1000
 
-/** Blocks with a free field: anybody may write anything into the claim. What decides between them is `compare`. */
+/**
+ * Creates a family whose blocks may carry any claim, which gives proposers a field to grind. Blocks
+ * are compared by hash if `byBlockHash` is set, and otherwise by rank.
+ */
 function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boolean): Family {
   const plain = plainFamily(config, genesis)
   const networkId = networkIdOf(genesis)
@@ -87,7 +95,8 @@ function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boole
     },
     compare: byBlockHash ? (a, b) => compareBytes(hashOf(a), hashOf(b)) : (a, b) => plain.compare(a, b),
     proposalTime: (_parent, _turn, _self, clock) => clock.start,
-    // Proposals are collected for one slot before the lowest is looked for; ranks need no such window.
+    // Collect proposals for one slot before choosing the lowest hash. Ranked blocks need no such
+    // window.
     voteTime: (parent, header, clock) => (byBlockHash ? clock.start + clock.slotMs : plain.voteTime(parent, header, clock))
   }
 }
@@ -118,9 +127,9 @@ export const lowestBlockHash = asWritten({
   failed: ({ share }) => share > 75
 })
 
-// --------------------------------------------------------------------------------------------------------- option B: a leader
+// ------------------------------------------------------------------------- option B: single leader
 
-/** The node that is off. */
+/** The node that is switched off for the whole run. */
 const DEAD = 3
 
 export const leaderOnly = asWritten({
@@ -145,7 +154,7 @@ export const leaderOnly = asWritten({
   failed: ({ silent }) => silent > 20
 })
 
-// ---------------------------------------------------------------------------------------------------- option C: first quorum
+// -------------------------------------------------------------------------- option C: first quorum
 
 export const revoteWithoutLock = asWritten({
   id: 'revote-without-lock',
@@ -175,12 +184,15 @@ export const revoteWithoutLock = asWritten({
   failed: ({ forked }) => forked > 0
 })
 
-// ------------------------------------------------------------------------------------------------------------- counting votes
+// ---------------------------------------------------------------------------------- counting votes
 
-/** How long proposals are collected before one vote is given, ms. */
+/** How long a node collects proposals before it casts its single vote. */
 const COLLECT_MS = 300
 
-/** Calls its own choice final as soon as a quorum has voted for anything at all at that height. */
+/**
+ * Rounds in which a node finalises its own choice as soon as a quorum has voted at that height, for
+ * any blocks.
+ */
 class TalliesAllHashes extends SingleVoteRounds {
   override addVote(vote: Vote): ReturnType<RankedRounds['addVote']> {
     const failure = super.addVote(vote)
@@ -222,9 +234,12 @@ export const tallyAllHashes = asWritten({
   failed: ({ fewest, forked }) => fewest < 3 && forked > 0
 })
 
-/** Counts, one slot after its own vote, what has arrived: more than two thirds of the votes *received* make a block final. */
+/**
+ * Rounds in which a node counts votes one slot after casting its own, and finalises a block that
+ * has more than two thirds of the votes *received*.
+ */
 class TalliesReceived extends SingleVoteRounds {
-  /** When to count, by height. */
+  /** The time at which to count the votes, by height. */
   readonly #countAt = new Map<number, number>()
 
   override isDue(now: number): boolean {

@@ -1,7 +1,10 @@
-/** What the switches measured, as text: for a terminal and for docs/ASWRITTEN.md. */
+/** Formats the results of flawed rules for the terminal and for docs/ASWRITTEN.md. */
 import type { AsWritten, Measure, Outcome } from './asWritten'
 
-/** One switch with its stored seed, both ways, and how often it failed over more seeds. */
+/**
+ * The outcomes of a flawed rule and its sound replacement on the stored seed, and how often each
+ * failed over several seeds.
+ */
 export interface Measured {
   entry: AsWritten
   written: Outcome
@@ -14,12 +17,15 @@ function shown(value: number | undefined, { unit }: Measure): string {
   return unit === '' ? String(value) : `${value} ${unit}`
 }
 
-/** The families a switch runs on: `--family` and `family` of a lab's run. */
+/** Returns the families that a rule can run on, which are the valid values of `--family`. */
 export function stagesOf({ family, shipped }: AsWritten): readonly string[] {
   return [...new Set([...(family === 'all' ? [] : [family]), ...Object.keys(shipped)])]
 }
 
-/** How each figure was expected to be, and how it was with either rule: for a terminal and for a page. */
+/**
+ * Returns one display row per measurement, with its expected value and its values under the flawed
+ * and the sound rule.
+ */
 export function comparisonOf(entry: AsWritten, written: Outcome, sound: Outcome): { label: string; expected: string; written: string; sound: string }[] {
   return Object.entries(entry.measures).map(([name, measure]) => ({
     label: measure.label,
@@ -29,7 +35,7 @@ export function comparisonOf(entry: AsWritten, written: Outcome, sound: Outcome)
   }))
 }
 
-/** One line per figure. */
+/** Returns one line per measurement, followed by the result and the first violation, if any. */
 export function linesOf(entry: AsWritten, { figures, failed, violation }: Outcome): string[] {
   const lines = Object.entries(entry.measures).map(([name, measure]) => `${measure.label}: ${shown(figures[name], measure)}`)
   return [...lines, `the failure is ${failed ? 'there' : 'not there'}`, ...(violation === null ? [] : [`first violation: ${violation}`])]
@@ -56,7 +62,10 @@ Over ${trials.seeds} seeds the failure appeared in ${trials.writtenFailed} as wr
 `
 }
 
-/** What the page shows below its introduction: a table, and a section for each switch. */
+/**
+ * Renders the generated part of docs/ASWRITTEN.md: a summary table and one section per rule. The
+ * generator script finds this part by the table's first heading.
+ */
 export function figuresOf(measured: readonly Measured[]): string {
   const rows = measured.map(
     ({ entry, trials }) =>

@@ -1,4 +1,6 @@
-/** Votes as the seeds count them, built on the real rounds by overriding one step each. */
+/**
+ * Voting rules of the original designs. Each overrides a single step of the real consensus rounds.
+ */
 import { toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { hexOf } from '../../core/bytes'
@@ -11,7 +13,10 @@ import type { Vote } from '../../core/schema'
 
 export type RoundsArguments = ConstructorParameters<typeof RankedRounds>
 
-/** One phase: a vote for a block is a vote to make it final, and it may be followed by one for another block. No evidence: nothing is forbidden. */
+/**
+ * Single-phase voting. Every vote for a block is also a vote to finalise it, and a node may later
+ * vote for another block. That is allowed here, so no evidence is produced.
+ */
 export class OnePhaseRounds extends RankedRounds {
   override advance(now: number): { actions: ConsensusAction[]; wakeAt: number } {
     const { actions, wakeAt } = super.advance(now)
@@ -25,13 +30,13 @@ export class OnePhaseRounds extends RankedRounds {
     }
   }
 
-  /** Already said with the vote. */
+  /** The finalisation vote was already cast together with the notarisation vote. */
   protected override mayFinalise(): boolean {
     return false
   }
 }
 
-/** One phase, and one vote per height: whoever has voted stays with it. */
+/** Single-phase voting in which a node votes for only one block per height. */
 export class SingleVoteRounds extends OnePhaseRounds {
   protected override tasteOf(entry: BlockEntry): number {
     const { promised } = this.record(entry.height)
@@ -39,14 +44,17 @@ export class SingleVoteRounds extends OnePhaseRounds {
   }
 }
 
-/** Votes to make final at a height, by voter: one each, the first that came. */
+/** Returns one finalisation vote per voter at the record's height, keyed by voter. */
 export function votersAt(record: RoundRecord): ReadonlyMap<string, Vote> {
   const voters = new Map<string, Vote>()
   for (const { votes } of record.finalise.values()) for (const vote of votes) if (!voters.has(hexOf(vote.voter))) voters.set(hexOf(vote.voter), vote)
   return voters
 }
 
-/** Makes a block final here by whatever votes there are for it: no quorum is asked for. @returns how many there are */
+/**
+ * Finalises a block locally with the votes that it has, without requiring a quorum.
+ * @returns the number of those votes
+ */
 export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: BlockEntry): number {
   const votes = record.finalise.get(entry.hash)?.inOrder() ?? []
   record.finalisation = certificateOf(VOTE_FINALISE, entry.height, entry.hashBytes, votes)
@@ -54,21 +62,27 @@ export function declareFinal(rounds: RankedRounds, record: RoundRecord, entry: B
   return votes.length
 }
 
-/** The block at this height that has most votes, of equals the one with the lower hash; null while none is executed here. */
+/**
+ * Returns the executed block with the most finalisation votes at the record's height, or null if
+ * none has been executed. The lower hash breaks ties.
+ */
 export function mostVoted(rounds: RankedRounds, record: RoundRecord): BlockEntry | null {
   const known = rounds.tree.at(record.height).filter(entry => rounds.tree.stateOf(entry) !== null)
   const count = (entry: BlockEntry): number => record.finalise.get(entry.hash)?.size ?? 0
   return known.sort((a, b) => count(b) - count(a) || (a.hash < b.hash ? -1 : 1))[0] ?? null
 }
 
-/** Weight of these voters in the set of a height; 0 while the set is unknown. */
+/**
+ * Returns the weight of the voters and the total weight of the validator set at a height. Both are
+ * 0 while the set is unknown.
+ */
 export function weightOf(rounds: RankedRounds, height: number, voters: Iterable<string>): { weight: number; total: number } {
   const set = rounds.setAt(height)
   if (set === null) return { weight: 0, total: 0 }
   return { weight: [...voters].reduce((sum, voter) => sum + (set.weights.get(voter) ?? 0), 0), total: set.total }
 }
 
-/** Key of a node, as the tallies use it. */
+/** Returns the node's own public key in hex, the form that tallies use. */
 export function selfOf([, options]: RoundsArguments): string {
   return toHex(options.self)
 }

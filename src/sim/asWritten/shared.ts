@@ -1,27 +1,40 @@
-/** A rule that all designs had: promises live in memory only. */
+/**
+ * A flawed rule that all the original designs shared: a node keeps its vote records only in memory.
+ */
 import type { Fault, FaultPlan } from '../faultPlan'
 import { asWritten } from './asWritten'
 import { openLab } from './lab'
 import { plainFamily } from './labFamily'
 
-/** Virtual time of a run, and from block to block, ms: so far apart that the first height is over before the second is due. */
+/**
+ * The virtual duration of the run, and a block interval long enough for the first height to end
+ * before the second is due.
+ */
 const RUN_MS = 30_000
 const INTERVAL_MS = 10_000
-/** The line of every height. The last two are those who forget. */
+/**
+ * The nodes in proposer order, which is the same at every height. The last two crash and lose their
+ * vote records.
+ */
 const [FIRST, SECOND, THIRD, FOURTH] = [0, 1, 2, 3]
 
 const cutOff = (node: number, at: number, until: number, both: number[] = []): Fault => ({ kind: 'partition', left: [node], both, oneWay: false, at, until })
 const bothCrash = (at: number, until: number): Fault[] => [THIRD, FOURTH].map(node => ({ kind: 'crash', node, writes: 'lost', at, until }))
 
-/** Nobody lies. Crashes at random times come to the same end, but in one of some thousand heights. */
+/**
+ * A fault plan that forks the chain although every node is honest. Random crashes cause the same
+ * fork, but only once in a few thousand heights.
+ */
 const PLAN: FaultPlan = [
-  // The first block is not heard, so the second gets three votes. Only its maker learns that.
+  // FIRST's block reaches no other node, so SECOND's block gets three votes. Only SECOND sees that
+  // quorum.
   cutOff(FIRST, 0, 12_000),
   cutOff(THIRD, 0, 12_000, [SECOND]),
-  // The two forget that vote, and make the first block final.
+  // THIRD and FOURTH crash, forget their votes, and finalise FIRST's block.
   ...bothCrash(11_800, 12_000),
   cutOff(SECOND, 11_800, 21_300),
-  // They are off before their disks have that, and come back to a block that was built on the second.
+  // They crash again before storing that result, and restart to find a block built on SECOND's
+  // block.
   ...bothCrash(14_000, 21_300),
   cutOff(FIRST, 14_000, RUN_MS)
 ]

@@ -1,4 +1,7 @@
-/** Seed 002: proofs of space, their challenges, and what binds a plot to its owner. */
+/**
+ * Flawed rules from the original spacetime design: how proof-of-space challenges are derived, and
+ * how a plot is bound to its owner.
+ */
 import { compareBytes, concat, equalBytes, u32le } from '../../core/bytes'
 import { encode } from '../../core/codec'
 import { taggedHash } from '../../core/crypto/hash'
@@ -15,7 +18,7 @@ import { openLab } from './lab'
 import type { Room } from './lab'
 import { parallelFamily, plainFamily, rankSeedOf } from './labFamily'
 
-/** Leaves of a plot: few, for every verifier in the lab computes them all. */
+/** Leaves per plot. Plots are tiny because every verifier here computes all their leaves. */
 const LEAVES = 8
 
 function leafOf(owner: Uint8Array, index: number): Uint8Array {
@@ -26,7 +29,7 @@ function scoreOf(challenge: Uint8Array, leaf: Uint8Array): Uint8Array {
   return taggedHash('lab-score', challenge, leaf)
 }
 
-/** The best leaf of an honest plot; lower scores win. */
+/** Returns the best leaf of an honest plot. The lowest score wins. */
 function bestLeaf(challenge: Uint8Array, owner: Uint8Array): { score: Uint8Array; index: number } {
   const scores = Array.from({ length: LEAVES }, (_, index) => ({ score: scoreOf(challenge, leafOf(owner, index)), index }))
   return scores.reduce((best, next) => (compareBytes(next.score, best.score) < 0 ? next : best))
@@ -36,18 +39,24 @@ function byScore(challenge: Uint8Array, agents: readonly { publicKey: Uint8Array
   return agents.map(({ publicKey }) => ({ publicKey, ticket: bestLeaf(challenge, publicKey).score })).sort(byTicket)
 }
 
-// ------------------------------------------------------------------------------------------------------------- the challenge
+// -------------------------------------------------------------------------------------- challenges
 
-/** The miner that tries contents, and how many per block. */
+/** The grinding miner, and the number of variants that it tries per block. */
 const GRINDER = 0
 const VARIANTS = 100
 
-/** The next challenge as written: a hash of this block. The state root is not known yet when a family remembers; all else is covered. */
+/**
+ * Derives the next challenge from a hash of the block header, as the flawed rule does. The state
+ * root is zeroed because it is not yet known when the family updates its memory.
+ */
 function challengeAfter(header: PlacedHeader): Uint8Array {
   return taggedHash('lab-challenge', encode(Header, { ...header, stateRoot: new Uint8Array(32) }))
 }
 
-/** Anybody may write anything into the claim, which stands for the contents that a miner chooses. */
+/**
+ * Creates a family whose blocks may carry any claim. The claim models the block contents that a
+ * miner is free to choose.
+ */
 function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boolean): Family {
   const challengeOf = (parent: WorldState): Uint8Array => {
     const { memory } = parent
@@ -64,7 +73,10 @@ function challengeFamily(config: ChainConfig, genesis: Genesis, fromBlock: boole
   }
 }
 
-/** What the grinder wants of a block: that its own plot wins the challenge that follows. Best first by (own rank, own score). */
+/**
+ * Scores a block variant by how well the grinder's plot does in the challenge that follows it:
+ * first by rank, then by plot score. Lower is better.
+ */
 function nextWin(room: Room): (header: Header) => Uint8Array {
   const agents = room.signers
   return header => {
@@ -100,14 +112,23 @@ export const challengeIsBlockHash = asWritten({
   failed: ({ share }) => share > 75
 })
 
-/** A score's first byte below this wins: 102 of 256, so that of four miners nobody wins in one draw of eight. */
+/**
+ * A miner wins if the first byte of its draw is below this. At 102 of 256, about one challenge in
+ * eight has no winner among four miners.
+ */
 const TARGET = 102
-/** Challenges looked ahead for a turn: that none of four miners meets so many in a row does not happen. */
+/**
+ * How many challenges a miner searches ahead for its turn. Four miners practically never miss this
+ * many in a row.
+ */
 const MAX_EPOCHS = 64
-/** Ranks of one epoch; more miners than this are not in the lab. */
+/** Ranks per epoch, which must be at least the number of miners. */
 const RANKS_PER_EPOCH = 256
 
-/** Who meets the target at a challenge, lowest score first. Rank = epoch · 256 + place. */
+/**
+ * Creates a family that ranks the miners who meet the target of each epoch's challenge, lowest
+ * score first. A miner's rank is epoch · 256 + its position.
+ */
 function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Family {
   const winners = perParent(parent => {
     const known = new Map<number, RankedProposer[]>()
@@ -164,14 +185,16 @@ export const challengeOnlyFromBlocks = asWritten({
   failed: ({ silent }) => silent > 40
 })
 
-// ------------------------------------------------------------------------------------------------------------------ the plot
+// ---------------------------------------------------------------------------------- plot ownership
 
-/** The node without a plot. */
+/** The Byzantine node, which has no plot. */
 const FORGER = 3
-/** Leaves that the forger invents per block: one hash each, and no disk. */
+/**
+ * The number of leaves that the forger makes up per block. Each costs one hash and no disk space.
+ */
 const INVENTED = 1000
 
-/** The lowest score among leaves that were made up for this challenge. */
+/** Makes up leaves for a challenge and returns the one with the lowest score. */
 function inventLeaf(challenge: Uint8Array): Uint8Array {
   let best = taggedHash('lab-invented', u32le(0), challenge)
   for (let i = 1; i < INVENTED; i++) {
@@ -182,8 +205,11 @@ function inventLeaf(challenge: Uint8Array): Uint8Array {
 }
 
 /**
- * A claim is a proof and its score. As written the proof is a leaf and the root of its tree, and a tree of one leaf is a tree: any leaf will do. Sound: the proof names a
- * leaf by its index in the plot that its owner has registered, and the verifier computes that leaf. The forger has registered none.
+ * Creates a family whose claim is a proof followed by its score.
+ *
+ * Under the flawed rule, the proof is a leaf and the root of its Merkle tree. A tree may have a
+ * single leaf, so any leaf passes. Under the sound rule (`isBound`), the proof is an index into the
+ * owner's registered plot, and the verifier computes the leaf. The forger has no registered plot.
  */
 function plotFamily(config: ChainConfig, genesis: Genesis, room: Room, bound: boolean): Family {
   const forger = room.signers[FORGER]!.publicKey
@@ -207,7 +233,7 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: Room, bound: bo
     return claim
   }
   const honestLeaves = (room.signers.length - 1) * LEAVES
-  /** Expected rank: how many honest leaves would score lower. */
+  /** Estimates the rank as the expected number of honest leaves with a lower score. */
   const rankOf = (claim: Uint8Array): number => {
     const score = claim.subarray(-32)
     return Math.floor(((score[0]! * 256 + score[1]!) * honestLeaves) / 65_536)

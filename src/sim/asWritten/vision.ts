@@ -1,4 +1,7 @@
-/** Seed 004: winners drawn from a pool, six backups, and a producer loop with timers of its own. */
+/**
+ * Flawed rules from the original vision design, which draws a winner and six backups from a pool
+ * and runs a producer loop with its own timers.
+ */
 import { equalBytes, u32le } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
 import { RankedRounds } from '../../core/consensus/rankedRounds'
@@ -16,14 +19,19 @@ import type { Room } from './lab'
 import { drawOf, plainFamily, rankSeedOf } from './labFamily'
 import type { RoundsArguments } from './rules'
 
-/** The winner and its six backups. */
+/** One draw for the winner and one for each of six backups. */
 const DRAWS = 7
-/** Rotations that a node looks ahead for a turn of its own: one of four is drawn long before. */
+/**
+ * How many rotations a node searches ahead for its turn. In a pool of four it is drawn much sooner.
+ */
 const MAX_ROTATIONS = 32
-/** Heights that a rule is tried on where no network is needed. */
+/** The sample size for measurements that need no simulated network. */
 const TRIED_HEIGHTS = 20_000
 
-/** Winners by index into the sorted pool. With replacement, as it was written, one member may be drawn again and again. */
+/**
+ * Draws winners by index from the sorted pool. With `replacement`, as in the flawed rule, a member
+ * can be drawn repeatedly.
+ */
 function winnersOf(seed: Uint8Array, pool: readonly Uint8Array[], draws: number, replacement: boolean): Uint8Array[] {
   const left = [...pool]
   const winners: Uint8Array[] = []
@@ -37,13 +45,16 @@ function winnersOf(seed: Uint8Array, pool: readonly Uint8Array[], draws: number,
 
 interface SlotRules {
   replacement: boolean
-  /** After the last slot the draw is repeated with a rotation number in its seed. */
+  /** Whether the draw is repeated after the last slot, with a rotation number added to its seed. */
   rotations: boolean
   pool?: (parent: WorldState) => readonly Uint8Array[]
   seed?: (parent: WorldState) => Uint8Array
 }
 
-/** Slots count from the parent's time; the slot's number is the rank. */
+/**
+ * Creates a family whose slots count from the parent's timestamp. A proposer's rank is its slot
+ * number.
+ */
 function slotFamily(config: ChainConfig, genesis: Genesis, { replacement, rotations, pool, seed: seedOf = rankSeedOf }: SlotRules): Family {
   const plain = plainFamily(config, genesis)
   const poolOf = pool ?? ((parent: WorldState) => parent.agents().map(({ publicKey }) => publicKey))
@@ -91,25 +102,28 @@ function syntheticPool(size: number): Uint8Array[] {
   return Array.from({ length: size }, (_, i) => Uint8Array.of(i))
 }
 
-// ------------------------------------------------------------------------------------------------------------------ the pool
+// ---------------------------------------------------------------------------------------- the pool
 
-/** Gives each node a family of its own, as if it knew only the peers it is connected to. */
+/**
+ * Gives each node its own family instance, to model a node that knows only the peers it is
+ * connected to.
+ */
 function ownPools(room: Room, family: (node: number) => Family): typeof RankedRounds {
   return class extends RankedRounds {
     constructor(...args: RoundsArguments) {
       const [tree, options] = args
       const own = family(room.indexOf(options.self))
-      // Results are no longer the same for all, so they must not be shared.
+      // Execution results now differ between nodes, so they must not be shared.
       Object.assign(tree.rules, { familyOf: () => own, executions: undefined })
       super(...args)
     }
   }
 }
 
-/** The one missing link: between these two. */
+/** The two nodes that have no link to each other. */
 const APART: readonly [number, number] = [0, 1]
 
-/** Members by number that a node counts into its pool. */
+/** Returns the numbers of the members that a node includes in its pool. */
 function seenBy(node: number, members: readonly number[]): number[] {
   const [left, right] = APART
   return members.filter(member => !((node === left && member === right) || (node === right && member === left)))
@@ -156,7 +170,10 @@ export const localPool = asWritten({
   failed: ({ agree, behind }) => agree < 50 && behind > 5
 })
 
-/** How often the node without the link draws whom the others draw. */
+/**
+ * Returns the percentage of heights at which a node with the missing link draws the same winner as
+ * the other nodes.
+ */
 function agreement(soundRule: boolean): number {
   const everybody = syntheticPool(8)
   const members = everybody.map((_, i) => i)
@@ -165,9 +182,9 @@ function agreement(soundRule: boolean): number {
   return percent(heightsTried().filter(height => winner(height, own) === winner(height, everybody)).length, TRIED_HEIGHTS)
 }
 
-// ------------------------------------------------------------------------------------------------------------------- rerolls
+// --------------------------------------------------------------------------------- drawing backups
 
-/** The node that is off. */
+/** The node that is switched off for the whole run. */
 const DEAD = 3
 
 export const rerollsWithReplacement = asWritten({
@@ -201,16 +218,19 @@ export const rerollsWithReplacement = asWritten({
   failed: ({ again }) => again > 20
 })
 
-/** The height at which the draws of `unluckyRoom` all name the dead node. */
+/** The height at which the salt from `findUnluckySalt` makes every draw pick the offline node. */
 const UNLUCKY_HEIGHT = 10
-/** A room like that is one of 4⁷ = 16,384. */
+/** Bounds the search for a salt. One salt in 4⁷ = 16,384 qualifies. */
 const MAX_ROOMS = 1_000_000
 
 function saltedSeed(salt: Uint8Array, height: number): Uint8Array {
   return taggedHash('lab-salted', u32le(height), salt)
 }
 
-/** The salt of a room whose draws at one height are all lost: nobody has the time to wait for it. */
+/**
+ * Searches for a genesis salt under which every draw at UNLUCKY_HEIGHT picks the offline node.
+ * Waiting for that to happen by chance would take too long.
+ */
 function unluckyRoom(seed: number): Uint8Array {
   for (let room = 0; room < MAX_ROOMS; room++) {
     const salt = taggedHash('lab-salt', u32le(seed), u32le(room))
@@ -252,9 +272,9 @@ export const heightTriedOnce = asWritten({
   failed: ({ heights, silent }) => heights < UNLUCKY_HEIGHT && silent > 60
 })
 
-// ---------------------------------------------------------------------------------------------------------- the producer loop
+// ------------------------------------------------------------------------------- the producer loop
 
-/** The timers as written, ms. */
+/** The timers of the original design, in ms. */
 const TICK_MS = 250
 const SNAPSHOT_MS = 1000
 const JITTER_MIN_MS = 50
@@ -265,8 +285,9 @@ function jitterOf(parent: WorldState, self: Uint8Array): number {
 }
 
 /**
- * The producer loop as written: a snapshot of the tip once a second, a tick four times a second, the slot counted from the tick that noticed a new tip, the jitter
- * added to it, and before it speaks a look at the last snapshot, which may be a second old.
+ * The producer loop of the original design. It takes a snapshot of the tip once a second and ticks
+ * four times a second. A slot counts from the tick that noticed a new tip, plus jitter. Before
+ * proposing, the node checks only the last snapshot, which may be a second old.
  */
 class NoticesLate extends RankedRounds {
   readonly #self: Uint8Array
@@ -280,7 +301,7 @@ class NoticesLate extends RankedRounds {
     super(...args)
     const [tree, options, now] = args
     this.#self = options.self
-    // Nodes are not started in step.
+    // Give each node a different timer phase, because nodes do not start simultaneously.
     const phase = taggedHash('lab-phase', options.self)
     this.#tickAt = now + (drawOf(phase, 0) % TICK_MS)
     this.#snapshotAt = now + (drawOf(phase, 1) % SNAPSHOT_MS)
@@ -328,7 +349,7 @@ class NoticesLate extends RankedRounds {
     this.#claim = { parent, turn, at: now + turn.rank * this.slotMs + jitterOf(parent.state!, this.#self) }
   }
 
-  /** The first block of the highest height that is here and valid. */
+  /** Returns the first valid block at the greatest height that this node has. */
   #newest(): BlockEntry {
     let tip = this.tree.final
     for (let height = tip.height + 1; ; height++) {
@@ -339,10 +360,13 @@ class NoticesLate extends RankedRounds {
   }
 }
 
-/** Timers of a room keep their phases, so one room says little. */
+/** Results are pooled over several rooms, because timer phases stay fixed within one room. */
 const ROOMS = 4
 
-/** Percentage of heights at which more than one node produced, at this latency (one way, ms). */
+/**
+ * Measures the percentage of heights at which more than one node proposed, for a one-way latency in
+ * ms.
+ */
 function doubleProduction(soundRule: boolean, latencyMs: number, seed: number, platform: SimPlatform) {
   const family = (config: ChainConfig, genesis: Genesis): Family => {
     const slots = slotFamily(config, genesis, { replacement: false, rotations: true })
@@ -352,7 +376,8 @@ function doubleProduction(soundRule: boolean, latencyMs: number, seed: number, p
       timestamp: (parent, _turn, now) => Math.max(parent.timestamp + config.blockIntervalMs, now)
     }
   }
-  // The loop has a pace of its own as written; under the sound rule the interval sets it.
+  // Under the flawed rule the loop's timers set the pace. Under the sound rule the block interval
+  // does.
   const scenario = { latencyMs: [latencyMs, latencyMs] as const, blockIntervalMs: soundRule ? 1000 : 100 }
   let heights = 0
   let twice = 0

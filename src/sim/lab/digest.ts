@@ -1,6 +1,6 @@
-/** A history in four words, which two people can compare across a room. */
+/** Summarises a run as four words, which two users can compare aloud. */
 
-/** 256 of them, told apart by ear. */
+/** 256 words that sound distinct, one per byte value. */
 const WORDS = (
   'acorn amber anchor apple arrow aspen badge bagel bamboo banjo barn basil beach beacon bean bear beaver bell bench berry bird biscuit ' +
   'blue boat bonnet book boot bottle bowl branch brass bread breeze brick bridge broom brush bucket bugle button cabin cactus camel camera ' +
@@ -16,7 +16,7 @@ const WORDS = (
   'saffron sail salt sand scarf shell silver slate snow sofa spoon spruce star stone'
 ).split(' ')
 
-/** @param logHash 16 hex digits */
+/** @param logHash The hash of the run's event log, as 16 hex digits. */
 export function digestOf(logHash: string): string {
   const bytes = [0, 2, 4, 6].map(at => Number.parseInt(logHash.slice(at, at + 2), 16) ^ Number.parseInt(logHash.slice(at + 8, at + 10), 16))
   return bytes.map(byte => WORDS[byte]).join(' ')

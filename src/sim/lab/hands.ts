@@ -1,4 +1,8 @@
-/** Chance by name, and what somebody's hands do to single messages. Whatever else happens in a run, a message of one name has one luck. */
+/**
+ * Applies the user's actions to individual messages in a lab run. Each message draws its randomness
+ * from its name (kind, height, sender, receiver and occurrence), so its latency stays the same no
+ * matter what else changes in the run.
+ */
 import { LAB_KINDS } from '../../bridge/lab'
 import type { Act, LabKind, MessageName } from '../../bridge/lab'
 import { VOTE_FINALISE } from '../../core/schema'
@@ -7,14 +11,17 @@ import type { Hands, Touched } from '../courier'
 import { Random, streams } from '../random'
 import type { SharedMessage } from '../sharedMessages'
 
-/** Heights whose messages are still counted: what is said again later begins at 0. */
+/**
+ * The number of recent heights for which occurrences are counted. For an older height, the count
+ * restarts at 0.
+ */
 const COUNTED_HEIGHTS = 64
-/** Numbers of a link that are mixed into one 32-bit number. */
+/** The multiplier that mixes the parts of a message name into a 32-bit seed. */
 const PRIME = 0x9e37_79b1
 
 type OnMessage = Extract<Act, { message: MessageName }>
 
-/** What becomes of one message to one node. */
+/** What a custom script does to one message for one receiver. */
 export interface Lied {
   isLost: boolean
   lateMs: number
@@ -22,7 +29,7 @@ export interface Lied {
   isChanged: boolean
 }
 
-/** What a recorder is told of each message. `arriveAt` LOST: it never does. */
+/** What the recorder receives for each message. `arriveAt` is LOST if the message never arrives. */
 export interface Sent {
   name: MessageName
   hash: Uint8Array
@@ -32,7 +39,10 @@ export interface Sent {
   byHand: OnMessage['do'] | null
 }
 
-/** What a message is about; null: it decides nothing, and has no name. */
+/**
+ * Returns the kind, height and block hash of a consensus message, or null for any other message.
+ * Only consensus messages have names.
+ */
 export function aboutOf({ reading }: SharedMessage): { kind: LabKind; height: number; hash: Uint8Array | null } | null {
   const { decoded } = reading
   if (!decoded.ok) return null
@@ -54,14 +64,19 @@ function mix(...numbers: readonly number[]): number {
 }
 
 export class LabHands implements Hands {
-  /** Whose blocks and votes nobody gets. */
+  /** Whether all of a node's blocks and votes are dropped at the given time. */
   isQuiet: (node: number, now: number) => boolean = () => false
-  /** What somebody's script makes of a message; null: nothing. */
+  /**
+   * Applies the custom script's `lie` function to a message. Null if the run has no such function.
+   */
   lie: ((from: number, to: number, message: SharedMessage) => Lied) | null = null
-  /** Who has kept something to itself by such a script. */
+  /** Whether the custom script has ever dropped a message from this node. */
   keepsSecrets: (node: number) => boolean = () => false
   readonly #acts: ReadonlyMap<string, readonly OnMessage[]>
-  /** How often each link has carried a message of a kind and height: one table for each of these. */
+  /**
+   * How often each link has carried a message, with one sender-by-receiver table per height and
+   * kind.
+   */
   readonly #counts = new Map<number, Uint8Array>()
 
   constructor(
@@ -104,7 +119,10 @@ export class LabHands implements Hands {
     }
   }
 
-  /** What was missed is asked for again: who is quiet says nothing then either. */
+  /**
+   * Peers request the votes that they missed, so a silent or withholding node must not answer those
+   * requests either.
+   */
   withholds(from: number, kind: ReplyName, now: number): boolean {
     return kind === 'roundsReply' && (this.isQuiet(from, now) || this.keepsSecrets(from))
   }
@@ -123,7 +141,7 @@ export class LabHands implements Hands {
 
 const NO_HASH = new Uint8Array(0)
 
-/** The last byte is of a signature. */
+/** Flips a bit in the last byte, which belongs to a signature. */
 function spoilt(bytes: Uint8Array): Uint8Array {
   const changed = bytes.slice()
   changed[changed.length - 1]! ^= 1

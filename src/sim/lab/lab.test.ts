@@ -39,8 +39,8 @@ const finalAt = (piece: LabPiece, height: number) => marksOf(piece).filter(each 
 const VOTE: MessageName = { kind: 'vote', height: 3, from: 1, to: 0, nth: 0 }
 const NAME = 'vote.3.1.0.0'
 
-describe('a run of the lab', () => {
-  it('is the same each time, in one piece or in many', { tags: 'slow' }, async () => {
+describe('LabRun', () => {
+  it('is deterministic, whether played in one piece or in several', { tags: 'slow' }, async () => {
     const whole = await play({})
     expect((await play({})).digest).toBe(whole.digest)
     expect((await play({ seed: 8 })).digest).not.toBe(whole.digest)
@@ -55,7 +55,7 @@ describe('a run of the lab', () => {
   })
 
   it(
-    'makes blocks final in every family and mode, and tells who made them',
+    'finalises blocks in every family and mode, and records their proposers',
     { tags: 'slow' },
     async () => {
       for (const { name, modes } of FAMILIES) {
@@ -77,7 +77,7 @@ describe('a run of the lab', () => {
     ['lost', { do: 'lose', message: VOTE }, { fate: 'lost' }],
     ['late', { do: 'late', message: VOTE, ms: 300 }, { fate: 'arrived' }],
     ['changed: the receiver notices', { do: 'change', message: VOTE }, { fate: 'changed' }]
-  ])('a message that is %s changes nothing before it, and no other luck', async (_, act, expected) => {
+  ])('leaves earlier messages and all other latencies unchanged when one message is %s', async (_, act, expected) => {
     const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
     const touched = after.find(({ name }) => name === NAME)!
     const was = before.find(({ name }) => name === NAME)!
@@ -86,19 +86,19 @@ describe('a run of the lab', () => {
     if (act.do === 'late') expect(touched.arriveAt).toBe(was.arriveAt + 300)
     const early = (told: Told[]) => told.filter(({ sentAt, name }) => sentAt <= was.sentAt && name !== NAME)
     expect(early(after)).toEqual(early(before))
-    // Whatever is sent in both runs takes as long in both.
+    // Every other message that both runs send has the same latency in both.
     const ways = new Map(before.map(({ name, sentAt, arriveAt }) => [name, arriveAt - sentAt]))
     const common = after.filter(({ name }) => name !== NAME && ways.has(name))
     expect(common.length).toBeGreaterThan(100)
     for (const { name, sentAt, arriveAt } of common) expect(arriveAt - sentAt, name).toBe(ways.get(name))
   })
 
-  it('a message that is sent twice arrives twice', async () => {
+  it('delivers a duplicated message twice', async () => {
     const copies = messagesOf(await play({ acts: [{ do: 'twice', message: VOTE }] })).filter(({ name }) => name === NAME)
     expect(copies).toHaveLength(2)
   })
 
-  it('a split of two and three lets nobody decide, and both halves go on once it is mended', async () => {
+  it('finalises nothing during a 2|3 partition, and resumes on all nodes once it heals', async () => {
     const split: Act = { do: 'split', left: [0, 1], at: 5000, until: 11_000 }
     const piece = await play({ acts: [split] }, 20_000)
     expect(marksOf(piece).filter(({ mark, at }) => mark === 'final' && at > 5200 && at < 11_000)).toEqual([])
@@ -106,7 +106,7 @@ describe('a run of the lab', () => {
     expect(finalAt(piece, 3)).toHaveLength(5)
   })
 
-  it('one of five that is out costs nobody a block; what is sent to it does not arrive', async () => {
+  it('keeps finalising with one of five nodes offline, and delivers nothing to that node', async () => {
     const piece = await play({ acts: [{ do: 'off', node: 2, at: 4500, until: null }] })
     expect(
       finalAt(piece, 3)
@@ -120,22 +120,23 @@ describe('a run of the lab', () => {
     ).toBe(true)
   })
 
-  it('who makes two blocks is convicted by the others', async () => {
+  it('has other nodes record evidence against a node that equivocates', async () => {
     const piece = await play({ acts: [{ do: 'lie', node: 3, at: 1000, how: 'two' }] })
     expect(marksOf(piece).some(({ mark, node }) => mark === 'evidence' && node !== 3)).toBe(true)
   })
 
-  it('whose votes nobody gets is missed once another one is out', async () => {
+  it('finalises with one silent node, but stalls when another node is also offline', async () => {
     const quiet: Act = { do: 'lie', node: 3, at: 4500, how: 'quiet' }
     expect(finalAt(await play({ acts: [quiet] }), 3).length).toBeGreaterThan(0)
     const out: Act = { do: 'off', node: 2, at: 4500, until: null }
-    // Its own next block would name them: until then they are missed.
+    // Stop before the silent node's next block is due, because that block would include its missing
+    // votes.
     expect(finalAt(await play({ acts: [quiet, out] }, 7900), 3)).toEqual([])
   })
 })
 
-describe('the runs of a page', () => {
-  it('refuses what makes no run, with the reason', async () => {
+describe('LabRunManager', () => {
+  it('rejects an invalid script and gives the reason', async () => {
     const runs = new LabRuns(async () => platform())
     const wrong: [Partial<LabScript>, string][] = [
       [{ nodes: 2 }, '3 to 50 nodes'],
@@ -150,7 +151,7 @@ describe('the runs of a page', () => {
     }
   })
 
-  it('plays one as far as it is asked to, and forgets the oldest of many', async () => {
+  it('plays a run up to the requested time, and evicts the oldest run when too many are open', async () => {
     const runs = new LabRuns(async () => platform())
     const first = await runs.open(CALM_ROOM)
     if (!first.ok) throw new Error(first.message)

@@ -1,4 +1,4 @@
-/** The lab's runs that a page has open. */
+/** Manages the lab runs that a page has open. */
 import { MOST_OWN_LENGTH } from '../../bridge/lab'
 import type { LabPiece, LabRoom, LabScript, OwnWords } from '../../bridge/lab'
 import type { Failure, Result } from '../../bridge/api'
@@ -9,7 +9,10 @@ import { OwnRules } from './ownRules'
 import type { OwnSandbox } from './ownRules'
 import { LabRun, scenarioOf } from './room'
 
-/** Runs that are kept: four beside each other, and what they were before the last act. The one that was opened first goes first. */
+/**
+ * Enough for four side-by-side runs, plus the version of each before the user's last action. The
+ * oldest run is evicted first.
+ */
 const KEPT_RUNS = 8
 
 const GONE: Failure = { ok: false, code: 'no-such-run', message: 'This run is over.' }
@@ -20,7 +23,11 @@ export class LabRuns {
 
   #sandbox: Promise<OwnSandbox> | null = null
 
-  /** @param platform a new one for each run @param openSandbox for runs with own rules; left out: there are none */
+  /**
+   * @param platform Creates a new platform for each run.
+   * @param openSandbox Loads the sandbox for custom rules. If omitted, runs with custom rules are
+   *   rejected.
+   */
   constructor(
     readonly platform: () => Promise<SimPlatform>,
     readonly openSandbox?: () => Promise<OwnSandbox>

@@ -1,4 +1,4 @@
-/** The run that a link holds, told line by line: what a page shows of it, for a terminal. */
+/** Plays the run that a lab link encodes and describes it for the terminal. */
 import { FATES, LAB_KINDS, MARKS, wordsUntil } from '../../bridge/lab'
 import type { LabPiece } from '../../bridge/lab'
 import { linkOf, played } from '../../bridge/labLink'
@@ -7,7 +7,11 @@ import { OwnRules } from './ownRules'
 import type { OwnSandbox } from './ownRules'
 import { LabRun, scenarioOf } from './room'
 
-/** @param link an address of the lab, or its query. @param openSandbox for one with own rules. @returns a sentence where it holds no run */
+/**
+ * @param link A lab URL, or only its query string.
+ * @param openSandbox Loads the sandbox if the run has custom rules.
+ * @returns the lines to print, or a single error message if the link is invalid
+ */
 export async function linesOfLink(link: string, platform: SimPlatform, openSandbox: () => Promise<OwnSandbox>): Promise<string[] | string> {
   const parsed = linkOf(link.slice(link.indexOf('?') + 1))
   if (parsed === null) return 'That is no link to a run of the lab.'

@@ -11,10 +11,10 @@ import { linesOfLink } from './linkRun'
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => i + 1)
 
-/** As the worker of a page has it. */
+/** The platform as it is in a page's worker. */
 const workerPlatform = async (): Promise<SimPlatform> => ({ fastVerify: null })
 
-/** Piece by piece, as a page asks for it. */
+/** Plays the run piece by piece, as a page does, and returns its digest. */
 async function wordsOnAPage(link: string): Promise<string> {
   const { script } = linkOf(link)!
   const runs = new LabRuns(workerPlatform, openSandbox)
@@ -27,8 +27,8 @@ async function wordsOnAPage(link: string): Promise<string> {
   }
 }
 
-describe('a link to a run', () => {
-  it.each(sampleOf(SEEDS, 3))('says the same four words in a terminal and in the worker of a page: seed %i', async seed => {
+describe('lab links', () => {
+  it.each(sampleOf(SEEDS, 3))('give the same four-word digest in the terminal and in a page’s worker (seed %i)', async seed => {
     const link = linkOfSeed(seed)
     const lines = await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)
     expect(lines.at(-1), link).toBe(`four words: ${await wordsOnAPage(link)}`)

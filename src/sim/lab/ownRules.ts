@@ -1,6 +1,8 @@
 /**
- * Somebody's own rules in a run: who is first in line, whom a node likes, what becomes of a message. Each question is answered by the script in a realm of its own, from nothing but what it is
- * asked: so a run is a function of its script, on every device. What cannot be answered stays as if nobody had asked.
+ * Applies a user's script to a lab run. The script can rank proposers (`rank`), delay votes
+ * (`taste`) and tamper with messages (`lie`). Each call runs in a fresh realm and sees only its
+ * arguments, so a run is deterministic on every device. If a call fails, the default behaviour
+ * applies.
  */
 import type { OwnTrouble, OwnWords } from '../../bridge/lab'
 import { hexOf, toHex } from '../../core/bytes'
@@ -16,27 +18,30 @@ import type { SharedMessage } from '../sharedMessages'
 import { aboutOf } from './hands'
 import type { Lied } from './hands'
 
-/** Runs one call of a script, at once. */
+/** Runs one call of a script synchronously. */
 export interface OwnSandbox {
   run(source: string, view: ScriptView): { result: ScriptRun['result'] }
 }
 
-/** What somebody may write; each is called for every node that it concerns. */
+/** The functions that a script may define. Each is called once per affected node. */
 const FUNCTIONS = ['rank', 'taste', 'lie'] as const
 type Name = (typeof FUNCTIONS)[number]
 
-/** After the script, so that its lines keep their numbers. One call answers for all nodes. */
+/**
+ * Appended after the script, so that the script's line numbers do not change. One sandbox call
+ * evaluates a function for all nodes.
+ */
 const DISPATCH = `
 ;function decide({ call, args }) {
   const own = { rank: typeof rank === 'function' ? rank : null, taste: typeof taste === 'function' ? taste : null, lie: typeof lie === 'function' ? lie : null }
   return call === 'names' ? Object.keys(own).filter(name => own[name] !== null) : args.map(each => own[call](...each))
 }`
 
-/** R8: nobody delays a vote by more slots. */
+/** The longest vote delay that R8 allows. */
 const MOST_SLOTS = 7
-/** A message that is later than the whole picture is lost. */
+/** The longest delay that a script can add to a message. Longer delays are capped. */
 const LATEST_MS = 60_000
-/** Luck is a number below this: small enough to be read. */
+/** The `luck` value passed to a script is below this, so that it is easy to read. */
 const LUCK = 1000
 
 interface Person {
@@ -49,9 +54,9 @@ const HONEST: Lied = { isLost: false, lateMs: 0, isDouble: false, isChanged: fal
 const lineOf = (line: number | null, source: string): number | null => (line !== null && line <= source.split('\n').length ? line : null)
 
 export class OwnRules {
-  /** The first thing that went wrong, and when. */
+  /** The first script error of the run, and when it occurred. */
   trouble: OwnTrouble | null = null
-  /** Of the run: milliseconds since its start, and its nodes in their order. */
+  /** Returns the virtual time since the start of the run, in ms. */
   now: () => number = () => 0
   #people: readonly Person[] = []
   readonly #numbers = new Map<string, number>()
@@ -59,7 +64,7 @@ export class OwnRules {
   readonly #tastes = new Map<string, readonly number[]>()
   readonly #lies = new WeakMap<SharedMessage, readonly Lied[]>()
   readonly #makers = new Map<string, number>()
-  /** Who has kept something to itself: it does not tell when it is asked again either. */
+  /** Nodes that have dropped a message. They also ignore requests for missed votes. */
   readonly #secretive = new Set<number>()
 
   private constructor(
@@ -68,10 +73,14 @@ export class OwnRules {
     readonly names: readonly Name[]
   ) {}
 
-  /** @returns `bad-script` with a sentence, and the line as its detail */
+  /**
+   * @returns the rules, or a `bad-script` failure whose detail is a message for the user, with the
+   *   line number if known
+   */
   static open(sandbox: OwnSandbox, words: OwnWords): Result<OwnRules> {
     const question = viewOf('', { call: 'names', args: [] })
-    // By itself first: what it leaves open would end somewhere in the dispatch.
+    // Run the script alone first. Otherwise an unclosed bracket would be reported inside the
+    // dispatch code.
     const alone = sandbox.run(words.text, question).result
     const result = alone.ok || alone.code === 'no-decide' ? sandbox.run(words.text + DISPATCH, question).result : alone
     if (!result.ok) {
@@ -83,18 +92,21 @@ export class OwnRules {
     return ok(new OwnRules(sandbox, words, names))
   }
 
-  /** Whether the script has it, and the run goes by it. */
+  /**
+   * Whether the script defines the function and the run uses it. `rank` and `taste` apply only if
+   * the script is selected as the run's rules.
+   */
   has(name: Name): boolean {
     return this.names.includes(name) && (name === 'lie' || this.words.isRule)
   }
 
-  /** The people of the run, once their keys are known. */
+  /** Registers the nodes of the run once their keys are known. */
   seat(people: readonly { publicKey: Uint8Array; name: string }[]): void {
     this.#people = people.map(({ name }, number) => ({ number, name }))
     people.forEach(({ publicKey }, number) => this.#numbers.set(toHex(publicKey), number))
   }
 
-  /** @returns an answer for each set of arguments; null: the script has failed */
+  /** @returns one result per argument list, or null if the script failed */
   #ask(call: Name, luck: string, args: readonly (readonly unknown[])[]): unknown[] | null {
     const { result } = this.sandbox.run(this.words.text + DISPATCH, viewOf(luck, { call, args }))
     if (result.ok) return JSON.parse(result.json) as unknown[]
@@ -112,9 +124,11 @@ export class OwnRules {
     return otherwise
   }
 
-  // ------------------------------------------------------------------------------------------------------------------- rank
+  // ------------------------------------------------------------------------------------------ rank
 
-  /** All make a block at once; the script says whose goes before the others. */
+  /**
+   * Creates a family in which all nodes propose simultaneously and the script ranks their blocks.
+   */
   family(config: ChainConfig, genesis: Genesis): Family {
     return { ...plainFamily(config, genesis, parent => this.#ranking(parent)), proposalTime: (_parent, _turn, _self, clock) => clock.start }
   }
@@ -126,7 +140,7 @@ export class OwnRules {
       const made = parent.agent(publicKey)!.blocksMade
       return [{ ...this.#people[this.#numbers.get(hexOf(publicKey))!]!, made, luck: ((ticket[0]! << 8) | ticket[1]!) % LUCK }, height]
     })
-    // All nodes ask the same.
+    // Every node makes the same call, so cache the result.
     const key = JSON.stringify(args)
     let order = this.#orders.get(key)
     if (order === undefined) this.#orders.set(key, (order = this.#ask('rank', key, args)?.map(value => this.#number('rank', value, 0)) ?? null))
@@ -138,9 +152,9 @@ export class OwnRules {
       .map(({ ranked }) => ranked)
   }
 
-  // ------------------------------------------------------------------------------------------------------------------ taste
+  // ----------------------------------------------------------------------------------------- taste
 
-  /** Slots by which this node votes later for a block. */
+  /** Returns the number of slots by which a node delays its vote for a block. */
   taste(judge: number, header: Header): number {
     const key = `${header.height}/${hexOf(header.proposer)}`
     let tastes = this.#tastes.get(key)
@@ -157,7 +171,7 @@ export class OwnRules {
     return tastes[judge]!
   }
 
-  // -------------------------------------------------------------------------------------------------------------------- lie
+  // ------------------------------------------------------------------------------------------- lie
 
   lie(from: number, to: number, message: SharedMessage, networkId: Uint8Array): Lied {
     let lies = this.#lies.get(message)
@@ -196,5 +210,8 @@ export class OwnRules {
   }
 }
 
-/** The sandbox takes its chance from the hash of the head: each question has its own. */
+/**
+ * The sandbox seeds its random numbers from the head hash, so each call passes its own seed in that
+ * field.
+ */
 const viewOf = (luck: string, question: { call: Name | 'names'; args: unknown }): ScriptView => ({ head: { hash: luck }, ...question }) as unknown as ScriptView

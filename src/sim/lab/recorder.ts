@@ -1,4 +1,7 @@
-/** Writes down what a lab shows: every message about a block, and what nodes come to. Columns of numbers, so that a long run costs little. */
+/**
+ * Records what the lab displays: every consensus message, and each node's notarisations,
+ * finalisations and evidence. The data is stored in numeric columns to keep long runs small.
+ */
 import { FATES, LAB_KINDS, MARKS } from '../../bridge/lab'
 import type { Fate, LabBlock, LabPiece, MarkColumns, MessageColumns } from '../../bridge/lab'
 import { toHex } from '../../core/bytes'
@@ -7,7 +10,7 @@ import { LOST } from '../network'
 import type { SharedMessage } from '../sharedMessages'
 import type { Sent } from './hands'
 
-/** What a vote for a block that nobody has shown points to. */
+/** Placeholder details for a block that is referenced before it has been announced. */
 const UNSEEN = { maker: 0, rank: 0 }
 
 type Rows<Columns> = { [name in keyof Columns]: number[] }
@@ -19,12 +22,17 @@ export class Recorder {
   #messages = noMessages()
   #marks = noMarks()
   #blocks: LabBlock[] = []
-  /** Numbers of all blocks so far. */
+  /** The index of each block seen so far, by hash. */
   readonly #numbers = new Map<string, number>()
-  /** Of block messages under way: each goes to many. */
+  /**
+   * Caches the block index of each announcement, because one announcement is sent to many nodes.
+   */
   readonly #shown = new WeakMap<SharedMessage, number>()
 
-  /** @param start virtual time at which the run began. @param wayMs after which a message that never arrives is given up */
+  /**
+   * @param start The virtual time at which the run began.
+   * @param lostAfterMs How long a message that never arrives is shown in flight.
+   */
   constructor(
     readonly networkId: Uint8Array,
     readonly start: number,
@@ -73,7 +81,7 @@ export class Recorder {
     return number
   }
 
-  /** All since the last call. */
+  /** Returns and clears everything recorded since the last call. */
   take(): Pick<LabPiece, 'messages' | 'marks' | 'blocks'> {
     const [m, k, blocks] = [this.#messages, this.#marks, this.#blocks]
     this.#messages = noMessages()

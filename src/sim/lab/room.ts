@@ -1,4 +1,7 @@
-/** One run of the lab: the real nodes, as a script says. It goes on from where it is, and another script is another run. */
+/**
+ * One lab run: real nodes in a simulation that a lab script describes. A run only moves forward,
+ * and a changed script needs a new run.
+ */
 import type { Act, Broken, LabPiece, LabRoom, LabScript, Lie } from '../../bridge/lab'
 import { LEAST_NODES, LEAST_PACE_MS, MOST_ACTS, MOST_NODES, MOST_PACE_MS, PACE_MS } from '../../bridge/lab'
 import { nameAt } from '../../agent/names'
@@ -17,19 +20,26 @@ import { LabHands } from './hands'
 import type { OwnRules } from './ownRules'
 import { Recorder } from './recorder'
 
-/** Blocks come as often as in a quick room, and messages take long enough to be seen under way. */
+/**
+ * Slots are as short as in a fast room, and latencies are long enough to see messages in flight.
+ */
 const PACE = { slotMs: 1200, latencyMs: [30, 120] } as const
-/** Version of the rules: a link goes on showing the run that somebody has seen, whatever new rooms get. */
+/**
+ * The rules version is pinned so that a shared link keeps showing the same run when new rooms get
+ * newer rules.
+ */
 const LINKED_RULES = 5
-/** After the end of every run: an act without an end. */
+/** A time after the end of every run, used for actions that never end. */
 const NEVER = 1_000_000_000
 
-/** Who says nothing is no liar: nobody gets its messages. */
+/** The `quiet` behaviour needs no adversary, because the interceptor drops the node's messages. */
 const LIARS: Record<Exclude<Lie, 'quiet'>, LiarKind> = { two: 'equivocate', height: 'height' }
 
 const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most
 
-/** @returns why this act makes no sense among so many nodes, or null */
+/**
+ * @returns the reason why the action is invalid in a run with `nodes` nodes, or null if it is valid
+ */
 function wrong(act: Act, nodes: number): string | null {
   const isNode = (node: number): boolean => isWhole(node, 0, nodes - 1)
   const isTime = (time: number): boolean => isWhole(time, 0, NEVER)
@@ -44,7 +54,7 @@ function wrong(act: Act, nodes: number): string | null {
   return isNode(act.node) ? null : 'there is no such node'
 }
 
-/** Those who make two blocks, from then on. */
+/** Returns the nodes that have started to equivocate by the given time. */
 const twoFaced = (acts: readonly Act[], at: number): number[] => acts.flatMap(act => (act.do === 'lie' && act.how === 'two' && act.at <= at ? [act.node] : []))
 
 function faultOf(act: Act, acts: readonly Act[]): Fault[] {
@@ -64,7 +74,7 @@ function faultOf(act: Act, acts: readonly Act[]): Fault[] {
   }
 }
 
-/** @returns `bad-run` with the reason for a script that makes no run */
+/** @returns the scenario, or a `bad-run` failure with the reason if the script is invalid */
 export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: LabScript): Result<Scenario> {
   const module = familyModule(family)
   const number = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
@@ -83,7 +93,7 @@ export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: 
     ...NO_AUTHORITY,
     ...PACE,
     blockIntervalMs: pace,
-    // A disk that is as quick each time: chance goes by the names of messages only.
+    // Storage latency is constant, so that all randomness depends only on message names.
     diskMs: [3, 3],
     rules: LINKED_RULES,
     family,
@@ -98,7 +108,7 @@ export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: 
   })
 }
 
-/** The same with somebody's own order and taste, as far as the script has them. */
+/** Adds the custom `rank` and `taste` functions to a scenario, if the run uses them. */
 function withOwn(scenario: Scenario, own: OwnRules, names: readonly string[]): Scenario {
   return {
     ...scenario,
@@ -125,7 +135,10 @@ export class LabRun {
   readonly about: LabRoom
   readonly #recorder: Recorder
   #broken: Broken | null = null
-  /** A node has given up: whatever would follow means nothing. */
+  /**
+   * Set when a violation has aborted the simulation, after which further results would be
+   * meaningless.
+   */
   #isOver = false
 
   constructor(
@@ -174,7 +187,10 @@ export class LabRun {
     this.#broken ??= { at: this.simulation.now - SIM_EPOCH_MS, isFork: invariant === 'S1', text: message }
   }
 
-  /** Goes on until then, virtual ms since the start. */
+  /**
+   * Advances the run to `until`, in virtual ms since the start, and returns what was recorded since
+   * the last call.
+   */
   play(until: number): LabPiece {
     try {
       if (!this.#isOver) this.simulation.runUntil(SIM_EPOCH_MS + until)

@@ -1,4 +1,7 @@
-/** Writes down a run of a rule as written, or of the sound one, in the form that a lab shows. Chance is that of the run: nobody has their hands on it. */
+/**
+ * Records a trial of a flawed or sound rule in the format that the lab displays. It only observes,
+ * so the trial keeps its own randomness and no message is intercepted.
+ */
 import type { Broken, LabPiece, LabRoom } from '../../bridge/lab'
 import type { SimObserver, Simulation } from '../simulation'
 import { LOST } from '../network'
@@ -6,7 +9,9 @@ import { SIM_EPOCH_MS } from '../simGenesis'
 import { aboutOf } from './hands'
 import { Recorder } from './recorder'
 
-/** Of a message that is said again and again the later ones share a number. */
+/**
+ * The occurrence number is stored in one byte, so all later repeats of a message share this number.
+ */
 const MOST_SAID = 255
 
 export class RuleRecorder {
@@ -15,7 +20,7 @@ export class RuleRecorder {
   readonly #said = new Map<string, number>()
   #broken: Broken | null = null
 
-  /** Of a rule that is tried in several rooms it follows the first one. */
+  /** If a rule runs in several rooms, only the first is recorded. */
   readonly onlooker = (simulation: () => Simulation): SimObserver | null => {
     if (this.#simulation !== null) return null
     this.#simulation = simulation

@@ -15,7 +15,7 @@ const attack = (lie: LiarKind, virtualMs: number, change = {}) =>
   attackRun({ lie, seed: 1, mode: 0, nodes: 7, byzantine: 2, virtualMs, leaks: false, ...change })
 
 describe('attacks', () => {
-  it('each kind of liar has a stage that can be kept as a file', () => {
+  it('builds a run for every behaviour that survives a round trip through a run file', () => {
     for (const lie of LIAR_KINDS) {
       const run = attack(lie, 60_000)
       expect(checkPlan(run.plan, run.scenario.nodes)).toEqual(run.plan)
@@ -23,7 +23,7 @@ describe('attacks', () => {
     }
   })
 
-  it.each<LiarKind>(['lateShow', 'phantom', 'gate', 'clone'])('f < n/3: %s breaks no rule of safety, whatever else it does', lie => {
+  it.each<LiarKind>(['lateShow', 'phantom', 'gate', 'clone'])('the %s attack violates no safety invariant while f < n/3', lie => {
     const run = attack(lie, 60_000)
     const scenario = { ...run.scenario, rowLimit: 0, singleProposal: false, pauseLimitMs: 0, keepsSeats: false }
     const simulation = new Simulation(scenario, platform, {}, run.plan)
@@ -31,7 +31,7 @@ describe('attacks', () => {
     expect(simulation.checkers.height).toBeGreaterThan(3)
   })
 
-  it('a liar of four who spoils some rounds in a row costs nobody else the seat (R14)', () => {
+  it('does not remove honest validators when one Byzantine node of four disrupts several consecutive rounds (R14)', () => {
     const { scenario, plan } = attack('heldVote', 60_000, { seed: 32, nodes: 4, byzantine: 1, rules: LEAVING_RULES })
     const anchors: string[] = []
     const simulation = new Simulation(scenario, platform, { event: (_, { kind }) => kind === 'anchored' && anchors.push(kind) }, plan)
@@ -45,7 +45,7 @@ describe('attacks', () => {
     expect(anchors).toEqual([])
   })
 
-  it('a clone is one key with two databases, one on either side of each partition', () => {
+  it('runs a clone as two nodes with one key, one on each side of every partition', () => {
     const { scenario, plan } = attack('clone', 300_000, { nodes: 4, byzantine: 1 })
     const { nodes, genesis } = new Simulation(scenario, platform, {}, plan)
     expect(nodes.map(({ signer }) => nodes.findIndex(other => other.signer === signer))).toEqual([0, 1, 2, 3, 3])
@@ -55,10 +55,10 @@ describe('attacks', () => {
     for (const left of sides) expect([left.includes(3), left.includes(4)]).toEqual([true, false])
   })
 
-  it('gossip is handed on: who cannot be reached from its author has it from others, and never twice', () => {
+  it('forwards gossip to a node that the author cannot reach, with few duplicates', () => {
     const heights = [true, false].map(handsOn => {
       const simulation = new Simulation({ ...STANDARD, ...CALM, seed: 1, nodes: 4, virtualMs: 40_000, handsOn, rules: STATE_VERSION }, platform, {}, [])
-      // Node 3 hears and reaches node 2 only.
+      // Node 3 is connected only to node 2.
       simulation.network.split([3], false, [2])
       simulation.runUntil(SIM_EPOCH_MS + 40_000)
       return [simulation.nodes[3]!.core.tree.final.height, simulation.refusals.get('duplicate') ?? 0]

@@ -1,6 +1,7 @@
 /**
- * Stages for liars: a room as people open it, in calm weather, in which nothing happens but what the liars do. Most need something to stand on, more space than the others or a network
- * that falls apart; that is planned here, too.
+ * Builds the scenario for each attack: a realistic, otherwise fault-free room in which only the
+ * Byzantine nodes misbehave. Many attacks need a precondition, such as a larger plot or network
+ * partitions, which is also planned here.
  */
 import { MEMBERSHIP_SPACE, MEMBERSHIP_STAKE } from '../../core/consensus/validatorSet'
 import type { Fault } from '../faultPlan'
@@ -9,20 +10,26 @@ import type { Run } from '../runFile'
 import { CALM, STANDARD } from '../scenario'
 import type { LiarKind, Scenario } from '../scenario'
 
-/** Liars are honest until the room has some blocks, ms. */
+/** Byzantine nodes behave honestly until this time, so that the room has some blocks first. */
 const LIES_FROM_MS = 4000
-/** L7 in a room that everybody stays in, ms: ten times what a dead proposer costs. */
+/**
+ * The longest pause that L7 allows when no node leaves. It is ten times the delay that an offline
+ * proposer causes.
+ */
 const PAUSE_LIMIT_MS = 30_000
-/** L5: heights in a row at which no liar was first in line, and that wait for a later one to become final. */
+/**
+ * The L5 limit on consecutive heights with an honest first proposer that are finalised only by a
+ * later height.
+ */
 const ROW_LIMIT = 1
-/** A network that falls apart: how long it does, and how long it is whole, ms. */
+/** The ranges for the duration of each partition and of the connected period between partitions. */
 const APART_MS = [5000, 60_000] as const
 const WHOLE_MS = [2000, 20_000] as const
-/** Where the room leaks, apart for so much longer than a leak takes, ms. */
+/** In a room with an inactivity leak, each partition outlasts the leak period by this much. */
 const BEYOND_LEAK_MS = 60_000
-/** Of a room that leaks: heights, those of LEAKS. */
+/** The settings for a room with an inactivity leak, with the same values as `LEAKS`. */
 const LEAK = { leakAfter: 40, minCommittee: 1 } as const
-/** A liar with space has 128 times the plot that comes by itself. */
+/** The plot size of an attacker with extra space, which is 128 times the default. */
 const LARGE_PLOT = 32_768
 
 const STAGE = {
@@ -41,10 +48,10 @@ const STAGE = {
 } as const satisfies Partial<Scenario>
 
 interface Needs {
-  /** The family unless told. */
+  /** The family to use unless the caller specifies one. */
   family?: string
   scenario?: Partial<Scenario>
-  /** The network falls apart now and then, with the liars on both sides. */
+  /** Partitions the network repeatedly, with the Byzantine nodes present on both sides. */
   apart?: boolean
 }
 
@@ -63,27 +70,27 @@ const NEEDS: Partial<Record<LiarKind, Needs>> = {
 
 export type AttackOptions = Pick<Scenario, 'seed' | 'mode' | 'nodes' | 'byzantine' | 'virtualMs' | 'rules'> & {
   lie: LiarKind
-  /** The one that the lie needs when left out. */
+  /** Defaults to the family that the behaviour needs. */
   family?: string
-  /** In a room without an authority, which leaks (R12). */
+  /** Runs the attack in a room that has an inactivity leak (R12) instead of an authority. */
   leaks: boolean
 }
 
-/** The family that an attack is tried on unless told. */
+/** Returns the family that an attack runs on by default. */
 export const stageOf = (lie: LiarKind): string => NEEDS[lie]?.family ?? STANDARD.family
 
 export function attackRun({ lie, leaks, family = stageOf(lie), nodes, ...options }: AttackOptions): Run {
   const needs = NEEDS[lie] ?? {}
   const { byzantine, virtualMs } = options
   const clones = lie === 'clone' ? byzantine : 0
-  // Who comes to a room comes on top of its members.
+  // These attackers join as newcomers, in addition to the `nodes` founding members.
   const newcomers = lie === 'upstart' || lie === 'claimant' ? byzantine : 0
   const scenario: Scenario = {
     ...STANDARD,
     ...STAGE,
     ...needs.scenario,
     ...(leaks ? LEAK : {}),
-    // While the network is apart, a pause says nothing.
+    // Pauses and membership changes are expected during a partition, so their checks are disabled.
     ...(needs.apart === true ? { rowLimit: 0, pauseLimitMs: 0, keepsSeats: false } : {}),
     ...options,
     family,
@@ -96,7 +103,10 @@ export function attackRun({ lie, leaks, family = stageOf(lie), nodes, ...options
   return { scenario, plan: [...liars, ...(needs.apart === true ? partitions(scenario) : [])] }
 }
 
-/** The honest are divided anew each time. Of a liar with two nodes one is on either side; any other reaches both. */
+/**
+ * Plans repeated partitions, each with a new random split of the honest nodes. A cloned adversary
+ * has one node on each side, and any other adversary can reach both sides.
+ */
 function partitions({ seed, nodes, byzantine, clones, leakAfter, blockIntervalMs, virtualMs }: Scenario): Fault[] {
   const random = new Random(seed, streams.sides)
   const honest = Array.from({ length: nodes - byzantine - clones }, (_, i) => i)

@@ -1,10 +1,13 @@
 /**
- * Makers who leave out what others want. No rule can see it: each block is valid, one a turn, and the votes are honest. Where heartbeats are transactions like any other, whoever makes
- * most blocks decides who counts as alive.
+ * Adversaries that censor transactions when they propose. No rule can detect this, because they
+ * propose one valid block per turn and vote honestly. If heartbeats are ordinary transactions, the
+ * node that proposes most blocks controls which members count as alive.
  *
- * `censor` puts nobody's transactions but its own into its blocks, and shows two faces once it decides alone. `starve` leaves out one member at a time, the first in the set that is not
- * itself, so that all others go on to speak. `upstart` is a `censor` with a free key and no money, who comes to a room where deposits decide: it registers space, earns a deposit, and
- * has the seats.
+ * - `censor` includes only its own transactions, and equivocates once it is the only validator.
+ * - `starve` excludes one member at a time, the first other member of the set, so that the
+ *   remaining members stay active.
+ * - `upstart` is a `censor` that joins a stake-weighted room with a new key and no funds. It
+ *   registers a plot, earns a deposit, and takes over the validator set.
  */
 import { equalBytes, hexOf } from '../../core/bytes'
 import { plotRoot } from '../../core/families/spacetime/plot'
@@ -18,10 +21,10 @@ import { Liar } from './liar'
 import type { Said } from './liar'
 import { leafFunctionFor } from '../../core/space'
 
-/** Leaves that an upstart registers: sixty-four times the plot that comes by itself. */
+/** The plot size that an `upstart` registers, which is 64 times the default. */
 const UPSTART_LEAVES = 16_384
 const PLOT_SEED = new Uint8Array(32).fill(7)
-/** The smallest deposit that has a vote, milli-units. */
+/** The smallest deposit that grants a vote, in thousandths of a unit. */
 const DEPOSIT = 1_000_000n
 
 export class Censor extends Liar {

@@ -1,6 +1,8 @@
 /**
- * `claimant`: claims space that it does not have. With a free key it registers the largest plot there is under a made-up root, keeps none of it, and once it sits among those who vote it gives no
- * vote. Where a claim counts, one such key for every four members is a third of all votes, and nothing becomes final any more.
+ * The `claimant` adversary claims space that it does not have. It uses a new key to register the
+ * largest possible plot under a fake root, stores nothing, and never votes once it is a validator.
+ * If unproved claims carried weight, one such key per four members would hold a third of the votes
+ * and halt finality.
  */
 import { equalBytes } from '../../core/bytes'
 import { leafFunctionFor } from '../../core/space'
@@ -12,16 +14,19 @@ import type { Topic } from '../../node/ports'
 import { Liar } from './liar'
 import type { Said } from './liar'
 
-/** Of the plot that is not there, and its root. */
+/** Used as both the seed and the root of the fake plot. */
 const MADE_UP = new Uint8Array(32).fill(7)
 
 export class Claimant extends Liar {
-  /** Its blocks would bring certificates with its votes. */
+  /**
+   * Suppresses its proposals as well as its votes, because a proposal carries a certificate that
+   * could contain its vote.
+   */
   override say(topic: Topic, bytes: Uint8Array): Said[] {
     return this.lies && (topic === 'vote' || topic === 'announce') ? [] : [{ topic, bytes, to: this.others }]
   }
 
-  /** Nor does anybody get one who asks. */
+  /** Withholds replies about open rounds, which would also reveal its votes. */
   override answer(truth: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
     return this.lies && truth.kind === 'roundsReply' ? null : truth
   }

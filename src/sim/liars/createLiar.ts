@@ -1,4 +1,7 @@
-/** Which class tells which lies. */
+/**
+ * Maps each Byzantine behaviour to the class that implements it. The base class implements all
+ * behaviours that are not listed.
+ */
 import type { LiarKind } from '../scenario'
 import { Censor } from './censor'
 import { Claimant } from './claimant'

@@ -1,6 +1,8 @@
 /**
- * `echo`: keeps the newest message of each kind by every other node and says them all again, over and over. Who has left goes on being heard then, and who has come back seems to say
- * goodbye once more. A node drops what it knows; one that has been started anew knows nothing.
+ * The `echo` adversary stores the newest message of each kind from every other node and
+ * rebroadcasts them all repeatedly. A node that has left then still appears to be present, and a
+ * node that has returned appears to send its goodbye again. Running nodes drop these duplicates,
+ * but a restarted node does not recognise them.
  */
 import { hexOf } from '../../core/bytes'
 import { decodeMessage } from '../../core/wire'
@@ -11,12 +13,21 @@ import type { Topic } from '../../node/ports'
 import { Liar } from './liar'
 import type { Said } from './liar'
 
-/** Messages that are kept to be said again: one of each kind by every visitor of an hour; the oldest go. */
+/**
+ * Limit on stored messages, enough for one of each kind from an hour's visitors. The oldest are
+ * evicted first.
+ */
 const KEPT_ECHOES = 512
-/** Time between two repetitions, ms: more often than anybody is heard by itself. */
+/**
+ * The interval between rebroadcasts, which is shorter than the interval between a node's own
+ * messages.
+ */
 const ECHO_EVERY_MS = 1000
 
-/** Whose message it is and of what kind: a newer one takes its place. */
+/**
+ * Returns a key made of the message's kind and sender, or null if the message is not echoed. A
+ * newer message replaces an older one with the same key.
+ */
 function placeOf({ kind, value }: MessageOf<GossipName>): string | null {
   if (kind === 'vote') return `vote ${value.kind} ${hexOf(value.voter)}`
   if (kind === 'transaction') return `transaction ${value.kind} ${hexOf(value.sender)}`

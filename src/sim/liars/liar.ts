@@ -1,6 +1,7 @@
 /**
- * Liars: the real node with its mouth taken over. From its time on, each kind takes what the node wants to publish and decides what is really said, and to whom.
- * They have their own key and nothing else; signatures of others they cannot make.
+ * The base class for Byzantine behaviours. An adversary wraps a real node and, once active,
+ * intercepts what that node publishes and decides what is sent and to which peers. It can sign with
+ * Byzantine keys, but cannot forge the signatures of honest nodes.
  */
 import { compareBytes, equalBytes, toHex } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -22,61 +23,82 @@ import type { Topic } from '../../node/ports'
 import type { Random } from '../random'
 import type { LiarKind } from '../scenario'
 
-/** One message to one set of nodes. */
+/** A message that an adversary sends to a chosen set of nodes. */
 export interface Said {
   topic: Topic
   bytes: Uint8Array
   to: readonly number[]
-  /** Said so much later, ms; at once when left out. */
+  /** The delay before sending. Defaults to 0. */
   afterMs?: number
 }
 
-/** What the liars of a run know of each other and of the links. */
+/** What the adversaries of a run know about each other and about the network. */
 export interface Cabal {
   readonly signers: readonly Signer[]
-  /** Numbers of all who do not lie. */
+  /** The indices of the honest nodes. */
   readonly honest: readonly number[]
-  /** Least and most that a message takes. */
+  /** The minimum and maximum message latency. */
   readonly latencyMs: readonly [number, number]
 }
 
-/** Messages of others that a replayer keeps: some heights; the oldest go. */
+/**
+ * Number of messages that `replay` retains, enough for several heights. The oldest are evicted
+ * first.
+ */
 const KEPT_MESSAGES = 512
-/** How many of them it says again with each message of its own. */
+/** Number of captured messages that `replay` resends with each of its own. */
 const REPLAYED_AT_ONCE = 3
-/** Variants of its block that a grinder tries: enough to win by the lowest hash nearly always, if that counted. */
+/**
+ * Number of block variants that `grind` tries. It would almost always win with this many if the
+ * lowest hash decided the rank.
+ */
 const GRIND_VARIANTS = 16
-/** Manifests that `lyingSnapshot` damages, in 1000: with the others it comes to be asked for chunks. */
+/**
+ * The fraction of manifests that `lyingSnapshot` corrupts. It leaves the others intact so that
+ * peers proceed to request chunks.
+ */
 const DAMAGED_MANIFESTS = 300
-/** Agents that a sybil registers: more than the rest of a small room. */
+/** Number of agents that `sybil` registers, enough to outnumber the members of a small room. */
 const MAX_SYBILS = 8
-/** Block intervals by which the blocks of a liar are ahead of time: a minute, far beyond any clock's error. */
+/**
+ * Number of block intervals by which `ahead` postdates its blocks. This is about a minute, far
+ * beyond any clock error.
+ */
 const INTERVALS_AHEAD = 30
-/** Claims of earlier blocks that an impostor keeps. */
+/** Number of earlier proposals and claims that `impostor` retains. */
 const KEPT_CLAIMS = 64
-/** What a flooder says with each message of its own: blocks without a parent, and transactions. */
+/** Number of orphan blocks that `flood` sends with each of its own messages. */
 const FLOOD_BLOCKS = 4
-/** The same for transactions: with its other messages more than its room in a mempool within a minute. */
+/**
+ * Number of transactions that `flood` sends with each of its own messages. This exceeds its mempool
+ * quota within a minute.
+ */
 const FLOOD_TRANSACTIONS = 4
-/** Heights above the final block at which its blocks pretend to be: they wait there for long. */
+/**
+ * How far above the final height the orphan blocks of `flood` claim to be, so that they stay in the
+ * orphan pool for a long time.
+ */
 const FLOOD_HEIGHT = 200
 
 export class Liar {
   readonly #heard: { topic: Topic; bytes: Uint8Array }[] = []
   readonly #sybils: Signer[] = []
-  /** An impostor's: blocks that are to be taken over, and own turns of before. */
+  /**
+   * For `impostor`, the proposals that it will imitate. The next field holds its own earlier turns.
+   */
   #toTake: Announce[] = []
   readonly #shown: Turn[] = []
   #lastTaken = 0
   #flooded = 0
-  /** Heights at which it was first in line, and made the others vote for two blocks. */
+  /** The heights at which this adversary ranked first and made honest nodes vote for two blocks. */
   readonly spoilt = new Set<number>()
-  /** False: it says what its node says. */
+  /** While false, the adversary passes its node's messages through unchanged. */
   lies = false
 
   /**
-   * @param core another one after a restart; what the liar has heard stays with it
-   * @param others numbers of all other nodes
+   * @param core the wrapped node, which is replaced on restart while the adversary keeps its own
+   *   state
+   * @param others the indices of all other nodes
    */
   constructor(
     readonly kind: LiarKind,
@@ -87,7 +109,10 @@ export class Liar {
     readonly cabal: Cabal
   ) {}
 
-  /** It listens to others and to its own node, also while it does not lie yet. */
+  /**
+   * Observes a message from a peer or from the wrapped node. This is also called before the
+   * adversary is active.
+   */
   hear(topic: Topic, bytes: Uint8Array): void {
     if (this.kind === 'impostor' && topic === 'announce') this.#lookAt(bytes)
     if (this.kind !== 'replay') return
@@ -95,7 +120,7 @@ export class Liar {
     if (this.#heard.length > KEPT_MESSAGES) this.#heard.shift()
   }
 
-  /** What is said instead of publishing `bytes`. */
+  /** Returns the messages to send when the wrapped node publishes `bytes`. */
   say(topic: Topic, bytes: Uint8Array): Said[] {
     const plain: Said = { topic, bytes, to: this.others }
     this.hear(topic, bytes)
@@ -120,7 +145,8 @@ export class Liar {
       case 'ahead':
         return topic === 'announce' ? [{ ...plain, bytes: this.#fromTheFuture(bytes) }] : [plain]
       case 'impostor':
-        // Its own turns it lets pass: a second block on one parent would convict it.
+        // Suppress the node's own proposal, because a second block on the same parent would be
+        // evidence of equivocation.
         return [...(topic === 'announce' ? [] : [plain]), ...this.#takenOver()]
       case 'foreign':
         return topic === 'presence' ? [plain, ...this.#foreignHeartbeat()] : [plain]
@@ -135,17 +161,26 @@ export class Liar {
     }
   }
 
-  /** While it lies, after each input of its node: what it says besides. */
+  /**
+   * Returns extra messages to send. Called after each input to the wrapped node while the adversary
+   * is active.
+   */
   react(): Said[] {
     return []
   }
 
-  /** While it lies: what it has its node do. */
+  /**
+   * Returns a transaction intent for the wrapped node to submit, or null. Called only while the
+   * adversary is active.
+   */
   wish(): Intent | null {
     return null
   }
 
-  /** While it lies: who gets from it what others have said, where gossip is handed on. */
+  /**
+   * Returns the peers to which the active adversary forwards the gossip of other nodes, in
+   * scenarios that forward gossip.
+   */
   handsOnTo(_topic: Topic): readonly number[] {
     return this.kind === 'gate' ? [] : this.others
   }
@@ -155,7 +190,7 @@ export class Liar {
     return topic === 'announce' ? this.#twoFaces(bytes) : [{ topic, bytes, to: this.others }]
   }
 
-  /** What is answered instead of the truth; null: nothing, ever. */
+  /** Returns the reply to send in place of the honest one, or null to send no reply. */
   answer(truth: MessageOf<ReplyName>): MessageOf<ReplyName> | null {
     const { kind, value } = truth
     if (!this.lies) return truth
@@ -179,7 +214,7 @@ export class Liar {
     return Array.from({ length: REPLAYED_AT_ONCE }, () => ({ ...this.random.pick(this.#heard), to: this.others.filter(() => this.random.chance(500)) }))
   }
 
-  /** One more agent of its own, as long as the network takes them. */
+  /** Registers one more sybil agent, up to `MAX_SYBILS`. */
   #register(): Said[] {
     if (this.#sybils.length >= MAX_SYBILS) return []
     const sybil = createInsecureSigner(this.random.bytes(32))
@@ -189,7 +224,10 @@ export class Liar {
     return [{ topic: 'tx', bytes: encodeMessage('transaction', transaction), to: this.others }]
   }
 
-  /** Of many blocks that it could make, the one with the lowest hash. Its own node keeps to the first. */
+  /**
+   * Builds variants of the proposal and returns the one with the lowest hash. The wrapped node
+   * keeps its original block.
+   */
   #ground(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return bytes
@@ -201,7 +239,7 @@ export class Liar {
     return encodeMessage('announce', best)
   }
 
-  /** Its own block again, from a minute ahead. */
+  /** Rebuilds the node's own proposal with a timestamp about a minute in the future. */
   #fromTheFuture(bytes: Uint8Array): Uint8Array {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return bytes
@@ -228,7 +266,10 @@ export class Liar {
     if (this.#shown.length > KEPT_CLAIMS) this.#shown.shift()
   }
 
-  /** The blocks that it has heard of, made by itself; and at its own turn one with a claim that was good once. */
+  /**
+   * Proposes its own blocks with the ranks and claims of the proposals that it has observed. On its
+   * own turn, it reuses one of its earlier claims.
+   */
   #takenOver(): Said[] {
     const said: Said[] = []
     for (const { header, parentCertificate } of this.#toTake.splice(0)) {
@@ -257,7 +298,7 @@ export class Liar {
     return [{ topic: 'tx', bytes: encodeMessage('transaction', heartbeat), to: this.others }]
   }
 
-  /** Nothing of it can ever be used, all of it is well signed. */
+  /** Returns correctly signed blocks and transactions that can never be applied. */
   #flood(): Said[] {
     const { core } = this
     const { final } = core.tree
@@ -282,7 +323,10 @@ export class Liar {
     return encodeMessage('presence', { ...presence, signature: this.signer.sign(presenceBytes(this.core.networkId, presence)) })
   }
 
-  /** Notarises and finalises every block of the round, each to a random part of the others. */
+  /**
+   * Votes to notarise and finalise every block of the current and previous rounds, sending each
+   * vote to a random subset of peers.
+   */
   #everyVote(): Said[] {
     const said: Said[] = []
     const { rounds, tree, networkId } = this.core
@@ -297,7 +341,10 @@ export class Liar {
     return said
   }
 
-  /** A second valid block on the same parent: it holds one heartbeat more. One half of the others sees the first, one half the second, some both. */
+  /**
+   * Equivocates with a second valid block on the same parent. Half of the peers receive each block,
+   * and some receive both.
+   */
   #twoFaces(bytes: Uint8Array): Said[] {
     const decoded = decodeMessage(bytes, ['announce'])
     if (!decoded.ok) return [{ topic: 'announce', bytes, to: this.others }]
@@ -320,7 +367,10 @@ export class Liar {
     })
   }
 
-  /** Another valid block at the same place: it holds one heartbeat, with this fee. */
+  /**
+   * Builds a different valid block for the same parent and turn, containing one heartbeat with the
+   * given fee. Returns null if that is not possible.
+   */
   #twin(announce: Announce, fee = 1n): Announce | null {
     const { core } = this
     const parent = [...core.tree.all()].find(entry => equalBytes(entry.hashBytes, announce.header.parent))

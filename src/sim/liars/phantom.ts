@@ -1,6 +1,7 @@
 /**
- * `phantom`: as soon as a round begins it tells the first node, the room's authority, that it votes for a block that nobody has, and lets its own turns pass. The round then looks as if
- * it waited for everybody else's votes, and whoever is slow to answer looks gone.
+ * The `phantom` adversary skips its own turns and, at the start of each round, sends the authority
+ * (node 0) a vote for a block that does not exist. The round then appears to be waiting for the
+ * other validators' votes, so slow validators appear to be offline.
  */
 import { VOTE_NOTARISE } from '../../core/schema'
 import { signVote } from '../../core/signing'

@@ -1,12 +1,16 @@
 /**
- * Liars who choose only when they speak, and to whom. They make one block a turn and never contradict themselves in a way that convicts; what they are after is that honest validators
- * vote for two blocks of a height, so that nobody may finalise either (R5).
+ * Adversaries that only control the timing and the receivers of their messages. They propose one
+ * block per turn and never produce evidence of equivocation. Their goal is to make honest
+ * validators notarise two blocks at one height, so that neither can be finalised (R5).
  *
- * `lateShow`: where its block is the best, one honest node gets it a moment before the votes for the best honest block begin, and the others a moment after. All vote for the better
- * block in the end, and most have voted for the other one as well.
+ * `lateShow`: when its block ranks best, it sends the block to one honest node just before voting
+ * on the best honest block starts, and to the others just after. All nodes eventually vote for the
+ * better block, but most have also voted for the worse one.
  *
- * `heldVote`: the better block comes when the votes have begun, to just so many that it lacks the liars' votes when the round ends with the worse one. Once an honest proposer has built
- * on that one, the liars vote: there is a second, better parent now, and the proposer may build on it, too.
+ * `heldVote`: after voting has started, it sends its better block to just enough nodes that the
+ * block needs the Byzantine votes for a quorum. The round ends with the worse block. Once an honest
+ * proposer has built on that block, the adversaries release their votes. This notarises a second,
+ * better parent, on which the proposer might also build.
  */
 import { equalBytes, fromHex, hexOf } from '../../core/bytes'
 import type { BlockEntry } from '../../core/chain/blockTree'
@@ -19,14 +23,20 @@ import type { Topic } from '../../node/ports'
 import { Liar } from './liar'
 import type { Said } from './liar'
 
-/** `lateShow`: the first sees the block so long before the votes begin, and the others so long after, ms. */
+/**
+ * For `lateShow`, the block reaches one node `EARLY_MS` before voting starts, and the other nodes
+ * `LATE_MS` after.
+ */
 const EARLY_MS = 5
 const LATE_MS = 300
-/** `heldVote`: so long after the votes for the worse block the better one arrives, ms: before the certificate of the worse one does. */
+/**
+ * For `heldVote`, the better block arrives this long after voting on the worse block starts, which
+ * is before that block's certificate arrives.
+ */
 const HELD_MS = 40
 
 export class Spoiler extends Liar {
-  /** `heldVote`: shown, and waiting for the liars' votes. */
+  /** For `heldVote`, the block that has been sent and is waiting for the Byzantine votes. */
   #held: { height: number; hash: string } | null = null
   readonly #helped = new Set<string>()
 
@@ -42,7 +52,10 @@ export class Spoiler extends Liar {
     return this.kind === 'heldVote' ? [...this.#help(), ...this.#release()] : []
   }
 
-  /** Its own block, at the worst moment; where an honest one is better, it shows it like anybody. */
+  /**
+   * Schedules the adversary's proposal to arrive at the most disruptive time. If an honest block
+   * ranks better, the proposal is broadcast normally.
+   */
   #show(header: Header, plain: Said): Said[] {
     const { core, cabal } = this
     const parent = core.tree.get(hexOf(header.parent))
@@ -53,19 +66,22 @@ export class Spoiler extends Liar {
     const { honest } = cabal
     if (this.kind === 'lateShow') return [arrives([honest[header.height % honest.length]!], rival - EARLY_MS), arrives(honest, rival + LATE_MS)]
     this.#held = { height: header.height, hash: hexOf(blockHash(core.networkId, header)) }
-    // So many honest votes and all of the liars make a quorum.
+    // Choose just enough honest nodes to form a quorum together with all adversaries.
     const some = Array.from({ length: this.#quorum - cabal.signers.length }, (_, i) => honest[(header.height + i) % honest.length]!)
     return [arrives(some, rival + HELD_MS)]
   }
 
-  /** When the votes for the best honest block on this parent begin, by this node's clock; null: that one is better than this header, or there is none. */
+  /**
+   * Returns the time, on this node's clock, at which voting starts for the best honest block on
+   * this parent. Returns null if that block outranks `own` or no honest node has a turn.
+   */
   #votesBegin(parent: BlockEntry, own: Header): number | null {
     const { core, cabal } = this
     const state = parent.state!
     const family = core.rules.familyOf(state)
     const clock = core.rounds.clockOn(parent)
     let best: Header | null = null
-    // Everybody's turn follows from the state: whoever knows the plots can work it out.
+    // Every turn is derived from the state, so a node that knows the plots can compute them all.
     for (const { publicKey: proposer } of state.agents()) {
       if (cabal.signers.some(({ publicKey }) => equalBytes(publicKey, proposer))) continue
       const turn = family.turnOf(state, proposer, clock)
@@ -90,7 +106,10 @@ export class Spoiler extends Liar {
     return this.cabal.signers.some(({ publicKey }) => equalBytes(publicKey, proposer))
   }
 
-  /** The worse block gets this liar's vote as soon as its time comes, so that the round ends before all have seen the better one. */
+  /**
+   * Votes for each honest block as soon as it is due, so that the round ends before all nodes have
+   * seen the better block.
+   */
   #help(): Said[] {
     const { core, cabal } = this
     const said: Said[] = []
@@ -103,7 +122,10 @@ export class Spoiler extends Liar {
     return said
   }
 
-  /** An honest block on the worse parent is out: now the better one gets the votes that it lacked. */
+  /**
+   * Sends the withheld votes for the better block once an honest node has proposed on top of the
+   * worse one.
+   */
   #release(): Said[] {
     const held = this.#held
     if (held === null || !this.core.tree.at(held.height + 1).some(entry => entry.parent !== held.hash && !this.#isOurs(entry))) return []

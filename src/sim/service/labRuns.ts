@@ -1,4 +1,7 @@
-/** Runs beside the simulation on the screen, as fast as they go: one with chosen settings, or a rule as written beside the sound one. */
+/**
+ * Runs simulations at full speed, independently of the one on screen: either a scenario with given
+ * settings, or a flawed rule and its sound replacement.
+ */
 import type { AsWrittenReport, AsWrittenRun, Result, SimRun, SimRunReport } from '../../bridge/api'
 import type { Clock } from '../../node/clock'
 import { AS_WRITTEN } from '../asWritten/index'
@@ -10,12 +13,14 @@ import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import type { SimPlatform } from '../simulation'
 import { Violation } from '../violation'
 
-/** Virtual time of a run between two looks at the clock, ms. */
+/** Virtual time between two checks of the real clock. */
 const RUN_STEP_MS = 200
-/** Work between two chances for other calls, ms: each costs a browser up to four. */
+/**
+ * How long the run works before it yields to other calls. Each yield costs a browser up to 4 ms.
+ */
 const BREATH_MS = 200
 
-/** @returns `violation` when an invariant broke */
+/** @returns the report, or a failure with code `violation` if an invariant was violated */
 export async function runScenario(options: SimRun, platform: SimPlatform, clock: Clock): Promise<Result<SimRunReport>> {
   const scenario = labScenario(options)
   if (!scenario.ok) return { ok: false, code: scenario.code, message: `There is no such run: ${scenario.detail}.` }
@@ -45,7 +50,7 @@ export async function runScenario(options: SimRun, platform: SimPlatform, clock:
   return { ok: true, value: { finalHeight, logHash, messages, signaturesVerified, virtualMs, wallMs: clock.now() - startedAt } }
 }
 
-/** Both rules, one after the other, on one seed. */
+/** Runs a flawed rule and then its sound replacement on the same seed. */
 export function compareAsWritten({ asWritten, family, seed, seeks, told }: AsWrittenRun, clock: Clock): Result<AsWrittenReport> {
   const entry = AS_WRITTEN.find(({ id }) => id === asWritten)
   if (entry === undefined || (family !== undefined && entry.shipped[family] === undefined)) {

@@ -1,4 +1,7 @@
-/** The simulation on the first screen: a calm room by the rules that somebody has chosen, without an end. */
+/**
+ * Builds the scenario of the on-screen simulation: an endless, fault-free room with the family that
+ * the user chose.
+ */
 import type { Failure, Result, SimStart } from '../../bridge/api'
 import type { Signer } from '../../core/crypto/ed25519'
 import { FAMILIES, familyModule } from '../../core/families/registry'
@@ -8,7 +11,10 @@ import { foundersPlot } from '../../node/turns/foundersPlot'
 import { STANDARD } from '../scenario'
 import type { Scenario } from '../scenario'
 
-/** Leaves of the plots that the simulation's founders bring, in turn: who has more wins more often. Small enough to be hashed before the first picture. */
+/**
+ * The founders' plot sizes in leaves, assigned in rotation. A larger plot wins more often. All are
+ * small enough to hash before the first frame.
+ */
 const PLOT_LEAVES = [1024, 256, 512] as const
 
 function unknownFamily({ family, mode }: SimStart): Failure {
@@ -16,7 +22,10 @@ function unknownFamily({ family, mode }: SimStart): Failure {
   return { ok: false, code: 'unknown-family', message: `This build has no family or mode “${[family, mode].join(' ').trim()}”. It has ${known}.` }
 }
 
-/** Disk space that was registered from the beginning, for a family that asks for it: else the first proofs would come after a maturity's blocks. */
+/**
+ * Registers the founders' plots in the genesis. Otherwise the first proofs would be possible only
+ * after the plots had matured.
+ */
 function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'> {
   const plots = signers.map(({ publicKey }, i) => {
     const leaves = PLOT_LEAVES[i % PLOT_LEAVES.length]!
@@ -25,7 +34,7 @@ function foundersPlots(signers: readonly Signer[]): Pick<NetworkOptions, 'plots'
   return { plots }
 }
 
-/** @returns `unknown-family` with those that there are */
+/** @returns the scenario, or an `unknown-family` failure that lists the available families */
 export function shownScenario(options: SimStart): Result<Scenario> {
   const { seed, nodes, blockIntervalMs, slotMs, latencyMs, family } = options
   const modes = familyModule(family)?.modes ?? []

@@ -20,8 +20,8 @@ afterEach(async () => {
 
 const firstUpdate = () => new Promise<SimUpdate>(resolve => void service.subscribe(resolve))
 
-describe('rules as written, for a lab', () => {
-  it('both rules on the stored seed, on the plain family and on a shipped one; what was expected stands beside what was measured', async () => {
+describe('SimService: flawed rules', () => {
+  it('runs the flawed and the sound rule on the stored seed, on the plain family and on a shipped one, and reports their measurements', async () => {
     const plain = await service.asWritten({ asWritten: 'own-block-only' })
     expect(plain.ok && plain.value).toMatchObject({ id: 'own-block-only', family: null, failed: { written: true, sound: false } })
     const shipped = await service.asWritten({ asWritten: 'own-block-only', family: 'vision' })
@@ -32,14 +32,14 @@ describe('rules as written, for a lab', () => {
     expect(structuredClone(shipped.value), 'it survives the way to the page').toEqual(shipped.value)
   })
 
-  it('does not play the sound rule for whoever looks for a failure where there is none', async () => {
+  it('skips the sound rule during a fault search if the flawed rule does not fail', async () => {
     const holds = await service.asWritten({ asWritten: 'leader-only', seed: 31, seeks: true })
     expect(holds.ok && holds.value.failed).toEqual({ written: false, sound: false })
     const fails = await service.asWritten({ asWritten: 'leader-only', seed: 1, seeks: true })
     expect(fails.ok && fails.value.failed).toEqual({ written: true, sound: false })
   })
 
-  it('tells both runs as a lab shows them: to watch changes nothing, and the fork is where the rule as written has led', async () => {
+  it('records both runs without changing their results, and shows a fork only under the flawed rule', async () => {
     const unseen = await service.asWritten({ asWritten: 'received-votes-only' })
     const seen = await service.asWritten({ asWritten: 'received-votes-only', told: true })
     if (!unseen.ok || !seen.ok) throw new Error('both are played')
@@ -54,7 +54,7 @@ describe('rules as written, for a lab', () => {
     expect([forked(written), forked(sound)]).toEqual([true, false])
   })
 
-  it('a rule that does not exist, or a family that it does not concern, is refused with what there is', async () => {
+  it('rejects an unknown rule or an unsupported family, and lists the valid choices', async () => {
     for (const wrong of [{ asWritten: 'none' }, { asWritten: 'plot-not-bound', family: 'vision' }]) {
       const result = await service.asWritten(wrong)
       expect(result).toMatchObject({ ok: false, code: 'unknown-rule' })
@@ -63,15 +63,15 @@ describe('rules as written, for a lab', () => {
   })
 })
 
-describe('the simulation of the first screen', () => {
-  it.each([0xb3, 0x146, 0x16f])('plays seed %i, where the words of others are so slow that a node takes its clock for a fast one', async seed => {
+describe('SimService: on-screen simulation', () => {
+  it.each([0xb3, 0x146, 0x16f])('runs seed %i without errors, although slow messages make a node think that its clock is fast', async seed => {
     expect(await service.start({ ...START, seed, mode: 'lowestHash' })).toEqual({ ok: true, value: null })
     const { events } = await firstUpdate()
     expect(events.filter(({ kind }) => kind === 'error')).toEqual([])
   })
 
   for (const { name, modes } of FAMILIES) {
-    it(`plays ${name} (${modes.join(', ')}): blocks are final before the curtain rises, and the view says by which rules`, async () => {
+    it(`runs ${name} (${modes.join(', ')}) with final blocks before the first update, and reports the family and mode`, async () => {
       for (const mode of modes) {
         expect(await service.start({ ...START, family: name, mode })).toEqual({ ok: true, value: null })
         const first = await service.block(1)
@@ -87,19 +87,19 @@ describe('the simulation of the first screen', () => {
     })
   }
 
-  it('puts nobody in line before a proof has arrived in spacetime: its founders have space', async () => {
+  it('gives spacetime founders plots, and lists only candidates whose proof has arrived', async () => {
     await service.start({ ...START, family: 'spacetime' })
     const block = await service.block(1)
     expect(block.ok && block.value.candidates.length).toBeGreaterThan(0)
     expect(block.ok && block.value.candidates.every(({ ticket, hash }) => ticket === '' && hash !== null)).toBe(true)
   })
 
-  it('takes the first mode where none is named', async () => {
+  it('uses the first mode if none is given', async () => {
     await service.start({ ...START, family: 'midnight' })
     expect((await firstUpdate()).slices.status?.mode).toBe(FAMILIES.find(({ name }) => name === 'midnight')!.modes[0])
   })
 
-  it('refuses a family or mode that it does not have, names those that it has, and goes on to the next start', async () => {
+  it('rejects an unknown family or mode, lists the valid ones, and accepts the next start', async () => {
     for (const wrong of [{ family: 'yesterday' }, { family: 'midnight', mode: 'noon' }]) {
       const result = await service.start({ ...START, ...wrong })
       expect(result).toMatchObject({ ok: false, code: 'unknown-family' })
@@ -109,7 +109,7 @@ describe('the simulation of the first screen', () => {
     expect(await service.start(START)).toEqual({ ok: true, value: null })
   })
 
-  it('of two starts at once the second one plays, and one after a stop plays again', async () => {
+  it('runs the later of two concurrent starts, and starts again after a stop', async () => {
     await Promise.all([service.start({ ...START, nodes: 3 }), service.start({ ...START, nodes: 6 })])
     expect((await firstUpdate()).nodes).toHaveLength(6)
     const late = service.start(START)

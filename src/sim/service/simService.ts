@@ -1,4 +1,4 @@
-/** `SimApi`: the simulator for a page. */
+/** Implements `SimApi`, the simulator interface that a page calls. */
 import type { BlockAudit } from '../../bridge/audit'
 import type { AsWrittenReport, AsWrittenRun, Failure, Result, SimApi, SimFault, SimRun, SimRunReport, SimStart, SimUpdate } from '../../bridge/api'
 import type { LabPiece, LabRoom, LabScript } from '../../bridge/lab'
@@ -22,10 +22,13 @@ export class SimService implements SimApi {
   readonly #lab: LabRuns
   #stage: Stage | null = null
   #starting: Promise<void> = Promise.resolve()
-  /** Of several starts, and stops between them, only the last one counts. */
+  /** Incremented by every stop, so that a start can detect that it has been superseded. */
   #run = 0
 
-  /** @param platform a new one for each simulation @param openSandbox for the lab's runs with own rules */
+  /**
+   * @param platform Creates a new platform for each simulation.
+   * @param openSandbox Loads the sandbox for lab runs with custom rules.
+   */
   constructor(
     readonly platform: () => Promise<SimPlatform>,
     readonly clock: Clock,
@@ -34,7 +37,7 @@ export class SimService implements SimApi {
     this.#lab = new LabRuns(platform, openSandbox)
   }
 
-  /** Starts come one after another, however fast they are asked for. */
+  /** Starts a new simulation. Concurrent calls run one after another. */
   start(options: SimStart): Promise<Result<null>> {
     const started = this.#starting.then(() => this.#open(options))
     this.#starting = started.then(

@@ -1,4 +1,7 @@
-/** A simulated node as a page knows nodes. `shift` turns virtual time into time of day, so that countdowns run. */
+/**
+ * Presents simulated nodes through the same views as live nodes. `shift` converts virtual time to
+ * wall-clock time, so that the page's countdowns work.
+ */
 import type { SimNodeView } from '../../bridge/api'
 import type { NodeSlices, Pulse } from '../../bridge/views'
 import { toHex } from '../../core/bytes'
@@ -31,7 +34,7 @@ export function simSlices(simulation: Simulation, node: SimNode, shift: number):
   }
 }
 
-/** @returns null for a message that no ring shows */
+/** @returns null for a kind of message that the ring does not animate */
 export function pulseOf(from: SimNode, to: SimNode, bytes: Uint8Array, times: Pick<Pulse, 'sentAt' | 'arriveAt' | 'lost'>): Pulse | null {
   const decoded = decodeMessage(bytes, ['announce', 'vote', 'transaction', 'certificate'])
   if (!decoded.ok) return null

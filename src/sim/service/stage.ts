@@ -1,4 +1,7 @@
-/** One simulation on the screen: played at the pace of a wall clock, seen through the eyes of one of its nodes, disturbed by whoever watches. */
+/**
+ * Plays the on-screen simulation in real time. It publishes the view of one focused node and
+ * applies the faults that the user injects.
+ */
 import type { SimFault, SimStart, SimUpdate } from '../../bridge/api'
 import type { Update } from '../../bridge/views'
 import { findInTree } from '../../node/blocks/findBlock'
@@ -12,11 +15,14 @@ import { SIM_EPOCH_MS, Simulation } from '../simulation'
 import type { SimNode, SimObserver, SimPlatform } from '../simulation'
 import { pulseOf, simNodeView, simSlices } from './simViews'
 
-/** Real time between two steps of the simulation: one frame at 30 per second. */
+/** Real time between two simulation steps, one frame at 30 frames per second. */
 const STEP_MS = 33
-/** A tab that slept does not catch up more than this, real milliseconds. */
+/** The most real time that one step catches up, for example after the tab was suspended. */
 const MAX_STEP_MS = 500
-/** Virtual time that has passed when the curtain rises, in block intervals: some blocks are final, and the next midnight is less than a second away. */
+/**
+ * Block intervals simulated before the first frame, so that some blocks are already final and the
+ * next round is less than a second away.
+ */
 const PRELUDE_INTERVALS = 4.8
 
 export class Stage {
@@ -26,13 +32,13 @@ export class Stage {
   readonly #clock: Clock
   readonly #narrator = new Narrator('onlooker')
   #focus = 0
-  /** False while the simulation is being made: its nodes speak already. */
+  /** False while the Simulation constructor runs, during which nodes already send messages. */
   #made = false
   #playing = false
-  /** A step is under way; it may have to wait for signatures. */
+  /** The real time of the last step. */
   #steppedAt = 0
   #cancel: (() => void) | null = null
-  /** Virtual time shows as time of day from the start on, so that countdowns run. */
+  /** The offset from virtual time to wall-clock time, which the page's countdowns need. */
   #shift = 0
 
   constructor(scenario: Scenario, { speed }: Pick<SimStart, 'speed'>, platform: SimPlatform, clock: Clock) {
@@ -50,12 +56,12 @@ export class Stage {
     )
   }
 
-  /** The node through whose eyes the room is seen. */
+  /** The node whose view the page shows. */
   get inFocus(): SimNode {
     return this.simulation.nodes[this.#focus]!
   }
 
-  /** Plays what nobody watches: the first blocks. */
+  /** Simulates the first blocks before anything is displayed. */
   rise(): void {
     const prelude = PRELUDE_INTERVALS * this.simulation.scenario.blockIntervalMs
     this.#shift = this.#clock.now() - SIM_EPOCH_MS - prelude
@@ -70,7 +76,8 @@ export class Stage {
         const pulse = pulseOf(nodes[from]!, nodes[to]!, message.bytes, { sentAt: sentAt + this.#shift, arriveAt: arriveAt + this.#shift, lost })
         if (pulse !== null) this.publisher.pulse(pulse)
       },
-      // Who watches has come for the room: it goes on, and whoever looks for the cause has the seed.
+      // Keep running for the user's sake, and report the seed so that the violation can be
+      // reproduced.
       violation: ({ message }) => {
         const text = `A rule of the simulation did not hold (${message}). It happens again with the seed ${scenario.seed.toString(16)}.`
         this.#narrator.say({ kind: 'error', text }, this.#clock.now())
@@ -97,19 +104,20 @@ export class Stage {
     this.#cancel?.()
   }
 
-  /** For good. */
+  /** Stops the player permanently. */
   close(): void {
     this.pause()
     this.publisher.stop()
   }
 
-  /** One step at a time: the next is planned when this one has ended, however long it takes. */
+  /** Runs one step and only then schedules the next, so that slow steps never pile up. */
   #step(): void {
     const now = this.#clock.now()
     const elapsed = Math.min(MAX_STEP_MS, now - this.#steppedAt)
     this.#steppedAt = now
     this.simulation.runUntil(this.simulation.now + elapsed * this.#speed)
-    // Pauses and naps stop virtual time; the shift keeps countdowns true.
+    // Virtual time stops while paused or suspended, so update the offset to keep countdowns
+    // correct.
     this.#shift = now - this.simulation.now
     this.publisher.changed()
     this.#cancel = this.#clock.after(STEP_MS, () => this.#step())
@@ -121,7 +129,10 @@ export class Stage {
     this.publisher.changed()
   }
 
-  /** In the memory of the node in focus; a block that lost may have its body at its maker only. */
+  /**
+   * Finds a block that the focused node knows. The body of a losing block may have to come from its
+   * proposer.
+   */
   find(id: number | string): { core: NodeCore; block: FoundBlock } | null {
     const { core } = this.inFocus
     const block = findInTree(core, id) ?? this.#findLost(id)
@@ -129,7 +140,7 @@ export class Stage {
   }
 
   #findLost(id: number | string): FoundBlock | null {
-    // Whose header the node in focus does not have, that node knows nothing of.
+    // Search other nodes only if the focused node has the block's header.
     if (typeof id !== 'string' || this.inFocus.core.tree.get(id) === undefined) return null
     for (const { core } of this.simulation.nodes) {
       const found = findInTree(core, id)

@@ -10,7 +10,10 @@ import type { SimObserver, SimPlatform } from '../simulation'
 /** The integers from `first` to `last`, inclusive. */
 export const range = (first: number, last: number): number[] => Array.from({ length: last - first + 1 }, (_, i) => first + i)
 
-/** A broken invariant throws from `pass`. Nodes other than the server are off until `join`. */
+/**
+ * Creates the room. Nodes other than the server are offline until `join`, and `pass` throws if an
+ * invariant is violated.
+ */
 export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan: FaultPlan = [], hands?: SimPlatform['hands']) {
   const scenario = { ...STANDARD, ...CALM, seed: 1, nodes, visitors: true, clockOffsetMs: 20, transfersPerMinute: 0, socialPerMinute: 0, ...changes }
   const checkpoints: number[] = []
@@ -31,13 +34,13 @@ export function defaultRoom(nodes: number, changes: Partial<Scenario> = {}, plan
     height,
     pass,
     join: (visitors: readonly number[]): void => visitors.forEach(node => sim.restart(node)),
-    /** Blocks that the node finalises during so many seconds. */
+    /** Runs for `seconds` and returns the number of blocks that the node finalised in that time. */
     growth(node: number, seconds: number): number {
       const before = height(node)
       pass(seconds)
       return height(node) - before
     },
-    /** Closes the tab as a user does: a goodbye, and a moment later the page is gone. */
+    /** Closes tabs as a user would. Each node sends a goodbye and stops shortly afterwards. */
     leave(leavers: readonly number[], returnAfterMs: number | null = null): void {
       for (const node of leavers) sim.submit(node, { kind: 'leave' })
       pass(0.3)

@@ -1,4 +1,7 @@
-/** Links of the lab, one for each seed: every family and mode comes up, and whatever can be done to a run. */
+/**
+ * Generates a lab link from a seed. Across seeds, the links cover every family, mode and kind of
+ * action.
+ */
 import { LAB_KINDS, LIES } from '../../bridge/lab'
 import type { Act, MessageName } from '../../bridge/lab'
 import { queryOf } from '../../bridge/labLink'
@@ -11,7 +14,7 @@ const OWN_RULES = [
   'const rank = () => Math.random()\nconst taste = (judge, block) => (judge.number + block.height) % 3',
   'const lie = (from, to, message) => (from.number === 0 && to.number === 1 ? false : message.kind === "vote" ? 40 * to.number : undefined)'
 ]
-/** The first three blocks are due by then, ms. */
+/** Actions start within this time, by which the first three blocks are due. */
 const SHOWN_MS = 6500
 const LONGEST_ACT_MS = 4000
 

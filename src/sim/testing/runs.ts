@@ -1,4 +1,7 @@
-/** What tests of the simulator share: a network under every fault, a calm one, and which invariant breaks. */
+/**
+ * Shared helpers for simulator tests: scenarios with and without faults, and searches for invariant
+ * violations.
+ */
 import { CALM, STANDARD } from '../scenario'
 import type { Scenario } from '../scenario'
 import { Simulation } from '../simulation'
@@ -7,15 +10,15 @@ import { Violation } from '../violation'
 
 type Change = Partial<Scenario> & { seed: number }
 
-/** Four nodes, one of them a liar, under every fault. */
+/** Returns a scenario with four nodes, one of them Byzantine, and every kind of fault. */
 export function scenario(change: Change): Scenario {
   return { ...STANDARD, nodes: 4, byzantine: 1, virtualMs: 240_000, healAtMs: 150_000, ...change }
 }
 
-/** Without faults, transfers go on. */
+/** Returns a scenario with transfers but without injected faults. */
 export const calm = (change: Change): Scenario => scenario({ ...CALM, virtualMs: 400_000, ...change })
 
-/** @returns the invariant that breaks, or null when the run holds */
+/** @returns the invariant that the run violates, or null if it violates none */
 export function broken(platform: SimPlatform, change: Change): string | null {
   try {
     new Simulation(scenario(change), platform).run()
@@ -26,7 +29,7 @@ export function broken(platform: SimPlatform, change: Change): string | null {
   }
 }
 
-/** Runs seeds 1 … `seeds` until one breaks; `likely` goes first. */
+/** Runs seeds 1 to `seeds`, starting with `likely`, until one violates an invariant. */
 export function firstBroken(platform: SimPlatform, seeds: number, change: Partial<Scenario>, likely = 1): { seed: number; invariant: string } | null {
   const others = Array.from({ length: seeds }, (_, i) => i + 1).filter(seed => seed !== likely)
   for (const seed of [likely, ...others]) {
@@ -36,5 +39,5 @@ export function firstBroken(platform: SimPlatform, seeds: number, change: Partia
   return null
 }
 
-/** @returns the height of the newest final block of each node */
+/** @returns the final height of each node */
 export const finals = ({ nodes }: Simulation): number[] => nodes.map(({ core }) => core.tree.final.height)

@@ -3,10 +3,10 @@ import type { Simulation } from '../simulation'
 
 export class NewcomerWatch {
   longestWaitMs = 0
-  /** Since when each node has been waiting. A wait continues into a new room. */
+  /** The time at which each node began to wait. A wait carries over into a new room. */
   readonly #since = new Map<number, number>()
 
-  /** @param elapsed ms since the start of the first room */
+  /** @param elapsed The time since the start of the first room, in ms. */
   look({ nodes }: Simulation, elapsed: number): void {
     const state = nodes[0]!.core.tree.final.state!
     for (const { index, online, liar, signer } of nodes) {

@@ -1,4 +1,4 @@
-/** One run of a room that people come to and leave: what it is made of. */
+/** Builds the scenario and fault plan for a room that visitors join and leave. */
 import type { Fault } from '../faultPlan'
 import type { Run } from '../runFile'
 import { CALM, STANDARD } from '../scenario'
@@ -6,20 +6,26 @@ import type { Scenario } from '../scenario'
 import { planVisits } from './visits'
 import type { HabitName } from './visits'
 
-/** L7: the longest time without a final block that a room with people in it may have where they come and go one by one, ms. */
+/**
+ * The longest that an occupied room may go without a final block when visitors join and leave one
+ * at a time (L7).
+ */
 const PAUSE_LIMIT_MS = 30_000
 /**
- * The same where more than two thirds of the votes may be nobody's, and only silence tells it: whole groups vanish, or a sybil has registered keys that no node runs. Whoever comes may register,
- * so it has more than f.
+ * The same limit for runs in which more than two thirds of the voting weight may be absent, which
+ * only a timeout can detect. This happens when whole groups disappear, or when a Sybil attacker
+ * registers keys that no node runs. Registration is open, so such an attacker can exceed f.
  */
 const CROWD_PAUSE_LIMIT_MS = 150_000
 const CROWDS: readonly HabitName[] = ['groups', 'class', 'tabs']
-/** A liar comes at the beginning, is honest until it has a seat, and stays, ms. */
+/**
+ * A Byzantine node joins early, behaves honestly until it is a validator, and stays until the end.
+ */
 const LIAR_COMES_MS = 10_000
 const LIAR_LIES_MS = 60_000
 /** Assumed time for an open page to notice that the server has a new room and to join it, ms. */
 const REJOIN_MS = 5000
-/** Added to the seed for each new room, which so gets its own genesis. */
+/** Added to the seed for each new room, so that each room has its own genesis. */
 const SEED_STEP = 1_000_003
 
 export type VisitOptions = Pick<Scenario, 'seed' | 'family' | 'mode' | 'byzantine' | 'liars' | 'virtualMs' | 'rules'> & { habits: readonly HabitName[] }
@@ -50,9 +56,10 @@ export function visitedRoom({ habits, ...options }: VisitOptions): Run {
 }
 
 /**
- * The remainder of a run, in a new room with its own genesis. Visitors who are present join it.
- * @param openedAt ms since the start of the run
- * @param count 1 for the first new room
+ * Returns the remainder of a run in a new room with its own genesis. Visitors who are present join
+ * the new room.
+ * @param openedAt The time since the start of the run, in ms.
+ * @param count The number of the new room, starting at 1.
  */
 export function nextRoom({ scenario, plan }: Run, openedAt: number, count: number): Run {
   const virtualMs = scenario.virtualMs - openedAt

@@ -14,8 +14,8 @@ const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MO
 const HOUR_MS = 3_600_000
 const room = (virtualMs: number) => visitedRoom({ seed: 1, family: 'midnight', mode: 0, byzantine: 0, liars: [], virtualMs, habits: ['passing'] })
 
-describe('people who come and go', () => {
-  it('are planned by the seed; each habit brings what it says, and one more leaves the others as they are', () => {
+describe('visitor workload', () => {
+  it('plans deterministically, includes the faults of every habit, and keeps habits independent', () => {
     for (const seed of [1, 2, 3]) {
       const all = planVisits(seed, HOUR_MS, HABIT_NAMES)
       expect(planVisits(seed, HOUR_MS, HABIT_NAMES)).toEqual(all)
@@ -23,13 +23,13 @@ describe('people who come and go', () => {
       expect(new Set(all.plan.map(({ kind }) => kind))).toEqual(new Set(['visit', 'goodbye', 'freeze', 'sleep', 'crash', 'clock', 'anchor']))
       const passing = planVisits(seed, HOUR_MS, ['passing'])
       expect(all.plan.slice(0, passing.plan.length)).toEqual(passing.plan)
-      // One every twenty seconds.
+      // An hour has about 180 visitors, one every twenty seconds.
       expect(passing.nodes).toBeGreaterThan(140)
       expect(passing.nodes).toBeLessThan(220)
     }
   })
 
-  it('a visitor registers, says goodbye by its node’s own way of leaving, and is gone; one who sleeps goes on where it was', () => {
+  it('registers a visitor and marks it as left after its goodbye, and lets a sleeping visitor catch up', () => {
     const plan: FaultPlan = [
       { kind: 'visit', node: 1, writes: 'kept', at: 5000, until: 40_000 },
       { kind: 'goodbye', node: 1, at: 39_700 },
@@ -53,7 +53,7 @@ describe('people who come and go', () => {
     expect(server!.core.tree.final.height - sleeper!.core.tree.final.height).toBeLessThanOrEqual(1)
   })
 
-  it('a run of them is a file like any other, and its figures are those of its people', () => {
+  it('round-trips through a run file, and counts only the time during which visitors are present', () => {
     const run = room(60_000)
     expect(decodeRun(encodeRun(run))).toEqual(run)
     const { report } = liveThrough(run, platform)
@@ -63,7 +63,7 @@ describe('people who come and go', () => {
     expect(report.peopledMs).toBeLessThanOrEqual(60_000 - first)
   })
 
-  it('get a new room two minutes after the validators of the old one have vanished', { tags: 'slow' }, () => {
+  it('opens a new room two minutes after the validators of the old room disappear', { tags: 'slow' }, () => {
     const group = [1, 2, 3, 4].map(node => ({ kind: 'visit', node, writes: 'torn', at: 1000, until: 30_000 }))
     const plan = [...group, { kind: 'visit', node: 5, writes: 'kept', at: 40_000, until: 190_000 }]
     const { report } = liveThrough({ scenario: { ...room(190_000).scenario, nodes: 6, pauseLimitMs: 150_000 }, plan }, platform)
@@ -72,7 +72,7 @@ describe('people who come and go', () => {
     expect(report.longestWaitMs).toBeLessThan(140_000)
   })
 
-  it('are waited for only while one of them is honest: a liar that stays for the break is no class', () => {
+  it('does not count a room as occupied when its only visitor is Byzantine', () => {
     const options = { seed: 1, family: 'midnight', mode: 0, virtualMs: 70_000, habits: [] }
     expect(liveThrough(visitedRoom({ ...options, byzantine: 1, liars: ['silent'] }), platform).report.peopledMs).toBe(0)
   })

@@ -1,55 +1,67 @@
 /**
- * People who come to a room and leave it again, planned from a seed before the run starts. The first node is the server, which stays. A plan is put together out of parts, each a
- * habit of people that rooms have to bear; each part draws from a stream of its own, so that one more part leaves the others as they are.
+ * Plans from a seed when visitors join and leave a room. Node 0 is the server, which stays. A plan
+ * combines habits, which are patterns of user behaviour that a room must tolerate. Each habit has
+ * its own random stream, so adding one does not change the others.
  */
 import type { Fault } from '../faultPlan'
 import { Random, streams } from '../random'
 
-/** From the goodbye to the end of the page, ms: a browser gives a page that is closed no more. */
+/** The time that a browser gives a closing page to send its goodbye. */
 const GOODBYE_MS = 300
-/** Chance of a visitor in every second, in 1000: one every twenty seconds. */
+/**
+ * The probability that a visitor arrives in a given second, one every twenty seconds on average.
+ */
 const VISITOR_MILLI = 50
-/** Shortest and longest stay of a single visitor, ms. */
+/** The shortest and longest stay of a single visitor. */
 const STAY_MS = [20_000, 300_000] as const
-/** How single visitors go, in 100: so many say goodbye, so many more are killed, and the tab of the rest freezes for a minute before they go on. */
+/**
+ * The percentages of single visitors who send a goodbye and who are killed. The remaining visitors'
+ * tabs freeze for a minute and then continue.
+ */
 const POLITE = 70
 const KILLED = 20
 const FREEZE_MS = 60_000
 const AFTER_FREEZE_MS = [20_000, 120_000] as const
-/** People of a group, the time from one group to the next, and how long they are there together, ms. */
+/** The size of a group, the time between groups, and how long a group stays. */
 const GROUP = [3, 8] as const
 const GROUP_EVERY_MS = [120_000, 360_000] as const
 const GROUP_STAY_MS = [30_000, 240_000] as const
-/** A class: all arrive within half a minute and close their lids within ten seconds. Lessons and breaks, ms. */
+/**
+ * A class arrives within half a minute, and all its laptops close within ten seconds at the end of
+ * each lesson.
+ */
 const CLASS = 20
 const ARRIVAL_MS = 30_000
 const BELL_MS = 10_000
 const LESSON_MS = [180_000, 360_000] as const
 const BREAK_MS = [120_000, 360_000] as const
-/** The server's new starts: how often, and how long it is off, ms. */
+/** The time between server restarts, and the downtime of each. */
 const RESTART_EVERY_MS = [240_000, 600_000] as const
 const RESTART_MS = [2000, 15_000] as const
-/** Tabs that a browser restores at once, and when: the room has grown by more blocks than are replayed one by one. */
+/**
+ * The number of tabs that a browser restores together, and how often. By then the chain is too long
+ * to replay block by block.
+ */
 const TABS = 4
 const TABS_EVERY_MS = [300_000, 600_000] as const
-/** Clocks that run wrong: how often one begins to, how long until it is set right, ms, and by how much at most, parts in 1000. */
+/** How often a clock starts to drift, how long until it is corrected, and the maximum drift. */
 const CLOCK_EVERY_MS = [20_000, 90_000] as const
 const CLOCK_MS = [10_000, 60_000] as const
 const CLOCK_MILLI = 100
-/** How often the person at the server looks whether the room stands still, ms. */
+/** How often the server's operator checks whether the room has stalled. */
 const LOOK_EVERY_MS = 10_000
 
 type Span = readonly [number, number]
 
-/** What the parts of a plan write into. */
+/** Collects the nodes and faults that the habits plan. */
 class Guests {
   readonly faults: Fault[] = []
-  /** The server is the first. */
+  /** The number of nodes so far, including the server. */
   nodes = 1
 
   constructor(readonly endMs: number) {}
 
-  /** Somebody with a key of its own, who has never been here. */
+  /** Allocates a node with a new key and returns its number. */
   newcomer(): number {
     return this.nodes++
   }
@@ -68,12 +80,12 @@ class Guests {
 
 const within = (random: Random, [least, most]: Span): number => random.between(least, most)
 
-/** Moments with random pauses between them. */
+/** Yields times separated by random intervals. */
 function* moments(random: Random, pause: Span, endMs: number): Generator<number> {
   for (let at = within(random, pause); at < endMs; at += within(random, pause)) yield at
 }
 
-/** One after the other, each for itself. */
+/** Plans visitors who arrive and leave independently. */
 function passing(random: Random, guests: Guests): void {
   for (let second = 3000; second < guests.endMs; second += 1000) {
     if (!random.chance(VISITOR_MILLI)) continue
@@ -89,7 +101,10 @@ function passing(random: Random, guests: Guests): void {
   }
 }
 
-/** Friends who follow one link, and go together: with a goodbye, or by closing the browser. */
+/**
+ * Plans groups that arrive together and leave together, either with a goodbye or by closing the
+ * browser.
+ */
 function groups(random: Random, guests: Guests): void {
   for (const at of moments(random, GROUP_EVERY_MS, guests.endMs)) {
     const until = at + within(random, GROUP_STAY_MS)
@@ -98,7 +113,7 @@ function groups(random: Random, guests: Guests): void {
   }
 }
 
-/** All close their lids for the break, and open them again after it. */
+/** Plans a class whose laptops all sleep during each break. */
 function lessons(random: Random, guests: Guests): void {
   const pupils = Array.from({ length: CLASS }, () => guests.newcomer())
   for (const node of pupils) guests.visit(node, 2000 + random.below(ARRIVAL_MS), guests.endMs, false)
@@ -114,7 +129,10 @@ function restarts(random: Random, guests: Guests): void {
     guests.add({ kind: 'crash', node: 0, writes: random.chance(500) ? 'kept' : 'torn', at, until: at + within(random, RESTART_MS) })
 }
 
-/** A browser that restores its tabs, each with a node of its own, and is closed with all of them. */
+/**
+ * Plans a browser that restores several tabs, each running a node, and later closes them all
+ * together.
+ */
 function tabs(random: Random, guests: Guests): void {
   for (const at of moments(random, TABS_EVERY_MS, guests.endMs)) {
     const until = at + within(random, GROUP_STAY_MS)
@@ -122,7 +140,7 @@ function tabs(random: Random, guests: Guests): void {
   }
 }
 
-/** Anybody's, the server's too. Whoever is not there has no clock to mind. */
+/** Plans clock drift on the server or on a visitor who is present. */
 function clocks(random: Random, guests: Guests): void {
   for (const at of moments(random, CLOCK_EVERY_MS, guests.endMs)) {
     const rateMilli = random.between(1, CLOCK_MILLI) * (random.chance(500) ? 1 : -1)
@@ -131,18 +149,21 @@ function clocks(random: Random, guests: Guests): void {
   }
 }
 
-/** The person at the server lets the room go on whenever it stands still. */
+/** Plans an operator who issues a recovery checkpoint whenever the room has stalled. */
 function hand(_random: Random, guests: Guests): void {
   for (let at = LOOK_EVERY_MS; at < guests.endMs; at += LOOK_EVERY_MS) guests.faults.push({ kind: 'anchor', at })
 }
 
 interface Habit {
-  /** For `--help`. */
+  /** The description in `--help`. */
   readonly about: string
   readonly plan: (random: Random, guests: Guests) => void
 }
 
-/** In the order in which they are planned: clocks are those of who is there. */
+/**
+ * Habits are planned in this order. `clocks` must follow the habits that add visitors, because it
+ * picks from the nodes that are present.
+ */
 const HABITS = {
   passing: { about: 'one every 20 s who stays 20 s to 5 min; of ten, seven say goodbye, two are killed and one freezes for a minute', plan: passing },
   groups: { about: '3 to 8 who come together and go together', plan: groups },
@@ -160,12 +181,12 @@ export function habitLines(): string[] {
 }
 
 export interface Visits {
-  /** The server among them. */
+  /** The number of nodes, including the server. */
   nodes: number
   plan: Fault[]
 }
 
-/** @param endMs the run's end: whoever is there then stays */
+/** @param endMs The end of the run. Visitors who are present then do not leave. */
 export function planVisits(seed: number, endMs: number, habits: readonly HabitName[]): Visits {
   const guests = new Guests(endMs)
   HABIT_NAMES.forEach((name, i) => {

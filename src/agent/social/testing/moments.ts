@@ -1,4 +1,4 @@
-/** Made-up moments for the tests of an agent's social life. */
+/** Fixtures for tests of an agent's social behaviour. */
 import { personalityOf } from '../../../core/taste/personalities'
 import type { PersonalityType } from '../../../core/taste/personalities'
 import type { Chance, Person, SeenAlliance, SeenMeme, SocialMoment } from '../view'
@@ -27,7 +27,10 @@ export function alliance(digit: string, other: string, state: SeenAlliance['stat
   return { id: hex(digit), others: [hex(other)], proposer: hex(proposer), state }
 }
 
-/** An agent of the strategic kind with key 0…, with one of each kind around it unless told. */
+/**
+ * Returns the view of a strategic agent with an all-zero key. By default it sees an emotional, a
+ * lawful and a memetic agent.
+ */
 export function moment(height: number, change: Partial<SocialMoment> = {}): SocialMoment {
   return {
     height,
@@ -46,7 +49,7 @@ export function moment(height: number, change: Partial<SocialMoment> = {}): Soci
   }
 }
 
-/** A hash of the label, good enough for a test. */
+/** A deterministic random source for tests, based on a simple hash of the label. */
 export const chance: Chance = (label, below) => {
   let hash = 7
   for (let at = 0; at < label.length; at++) hash = (hash * 33 + label.charCodeAt(at)) % 1_000_003

@@ -6,7 +6,10 @@
   import { FIRST_SEED, LESSONS } from './lessons'
   import Question from './Question.svelte'
 
-  /** The list of the lessons, or one of them: predict, run, see, explain, and once more with other luck. */
+  /**
+   * Shows the list of lessons or a single lesson. In a lesson, the user predicts an outcome, runs
+   * the simulation, reads the explanation and answers a follow-up question with a different seed.
+   */
   let { session, number }: { session: Session; number: number | null } = $props()
 
   const done = new Done(
@@ -17,7 +20,9 @@
   onDestroy(() => connection?.close())
   const lesson = $derived(number === null ? null : LESSONS[number - 1]!)
   const words = $derived(lesson === null ? null : lessonText.lessons[lesson.name])
-  /** Other luck than everybody has seen. */
+  /**
+   * Picks the follow-up question's seed, which differs from the fixed seed of the first question.
+   */
   const chance = crypto.getRandomValues(new Uint16Array(1))[0]!
   const another = $derived(lesson?.seeds ? lesson.seeds[chance % lesson.seeds.length]! : chance + FIRST_SEED + 1)
   let hasSeen = $state(false)

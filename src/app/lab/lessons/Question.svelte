@@ -9,7 +9,10 @@
   import { playedTo, type Beside } from '../sideBySide'
   import type { Lesson } from './lessons'
 
-  /** One question of a lesson: an answer first, then the run that decides. */
+  /**
+   * One question of a lesson. The user predicts an answer, and a simulation then determines the
+   * correct one.
+   */
   let {
     connection,
     lesson,
@@ -32,7 +35,7 @@
   let guess = $state<number | null>(null)
   let isRunning = $state(false)
   let failure = $state<string | null>(null)
-  /** What the run says, as a place among the answers. */
+  /** The index of the answer that the simulation produced. */
   let truth = $state<number | null>(null)
   let runs = $state.raw<readonly (Beside & { name: string })[]>([])
   let report = $state.raw<AsWrittenReport | null>(null)
@@ -76,7 +79,8 @@
     }
     report = result.value
     facts = [report.seen]
-    // The second question of a rule is whether it fails again: yes or no; or, of a chain that it stops, whether that gets on.
+    // The follow-up asks whether the rule fails again (answer 0 is yes). The `ownBlock` lesson asks
+    // the opposite, whether the chain makes progress.
     const hasFailed = report.failed.written
     if (isAgain) return lesson.name === 'ownBlock' ? Number(hasFailed) : Number(!hasFailed)
     return hasFailed ? fails : answers.findIndex((_, i) => i !== fails)

@@ -28,8 +28,8 @@ async function answerOf(name: LessonName, seed: number, isAgain: boolean): Promi
   return (isAgain ? (againAnswers ?? answers) : answers)[staged.answer(traces)]!
 }
 
-describe('the lessons', () => {
-  it('are twelve, and each is decided by runs or by a rule that there is', () => {
+describe('lab lessons', () => {
+  it('defines twelve lessons, each with either an experiment or a known flawed rule', () => {
     expect(LESSONS).toHaveLength(12)
     for (const { name, on, rule } of LESSONS) {
       expect((on === null) !== (rule === null), name).toBe(true)
@@ -49,7 +49,7 @@ describe('the lessons', () => {
     ['backup', 'A backup speaks after a short while', 'The chain waits until somebody is back'],
     ['cheats', 'With one of them', 'With two']
   ])(
-    '%s: the runs answer “%s”, and “%s” with any other luck',
+    'lesson %s yields “%s” for the first question and “%s” for the follow-up',
     async (name, first, again) => {
       expect(await answerOf(name, FIRST_SEED, false)).toBe(first)
       for (const seed of [100, 101]) expect(await answerOf(name, seed, true), `seed ${seed}`).toBe(again)

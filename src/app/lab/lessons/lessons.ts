@@ -1,39 +1,48 @@
-/** What each lesson plays, and how its questions are answered: by the runs, never by a table. */
+/**
+ * Defines the simulations behind each lesson. The correct answers are computed from their results
+ * rather than hard-coded.
+ */
 import type { Act, LabScript } from '../../../bridge/lab'
 import type { LessonName } from '../../i18n/lessons'
 import { lessonText } from '../../i18n/lessons'
 import { figuresOf } from '../figures'
 import type { Trace } from '../trace'
 
-/** One of the runs that a question is about. */
+/** One of the runs that a question asks about. */
 export interface Staged {
   name: string
   script: LabScript
 }
 
-/** A question about runs in the lab. */
+/** The runs behind a question, and how to read the answer from them. */
 export interface OnRuns {
   runs: readonly Staged[]
-  /** How long they are played, virtual ms. */
+  /** The length of each run, in virtual ms. */
   until: number
-  /** The answer that the runs give, from 0. */
+  /** Returns the index of the answer that the traces support. */
   answer: (traces: readonly Trace[]) => number
   facts: (traces: readonly Trace[]) => string[]
 }
 
 export interface Lesson {
   name: LessonName
-  /** A rule that does not hold, beside the one that does (docs/ASWRITTEN.md); its first answer is `fails`. */
+  /**
+   * For a lesson that compares a flawed rule with a sound one (docs/ASWRITTEN.md): the rule's id,
+   * and the index of the answer that is correct if the rule fails.
+   */
   rule: { id: string; fails: number } | null
-  /** Of the second question; null: any. */
+  /** The seeds allowed for the follow-up question, or null to allow any seed. */
   seeds: readonly number[] | null
-  /** @param seed another one for the second question, about the same thought in another room */
+  /**
+   * Builds the experiment for a lesson that uses lab runs. The follow-up question tests the same
+   * idea with another seed and setup.
+   */
   on: ((seed: number, isAgain: boolean) => OnRuns) | null
 }
 
-/** Of the first question. Those of the second are drawn. */
+/** The seed of the first question. The follow-up question uses a random seed. */
 export const FIRST_SEED = 7
-/** The acts of a lesson begin here: two blocks have been made. */
+/** Faults start at this time, after two blocks have been proposed. */
 const FROM = 4500
 const { facts } = lessonText
 
@@ -43,12 +52,15 @@ const quiet = (node: number): Act => ({ do: 'lie', node, at: FROM, how: 'quiet' 
 const tear = (size: number): Act => ({ do: 'split', left: Array.from({ length: size }, (_, node) => node), at: FROM, until: null })
 
 const waitOf = (trace: Trace): number => figuresOf(trace)?.wait ?? Infinity
-/** Blocks that became final once the acts had begun. */
+/** Counts the blocks that became final after the faults started. */
 const finalSince = ({ stories }: Trace): number => stories.filter(({ final }) => [...final.values()].some(({ at }) => at > FROM)).length
 const makersOf = (trace: Trace): number[] =>
   trace.stories.flatMap(({ final }) => [...final.values()].slice(0, 1).map(({ block }) => trace.blocks[block]!.maker))
 
-/** Which of two rooms goes on: neither, the first, the second, both, as places in the lesson's answers. */
+/**
+ * Picks an answer index according to which of two runs makes progress: neither, the first, the
+ * second or both.
+ */
 const whichGoesOn = (traces: readonly Trace[], [neither, first, second, both]: readonly [number, number, number, number]): number => {
   const [a, b] = traces.map(trace => finalSince(trace) > 0)
   return a && b ? both : a ? first : b ? second : neither
@@ -56,9 +68,12 @@ const whichGoesOn = (traces: readonly Trace[], [neither, first, second, both]: r
 const named = (runs: readonly Staged[], traces: readonly Trace[], tell: (name: string, trace: Trace) => string): string[] =>
   traces.map((trace, i) => tell(runs[i]!.name, trace))
 
-/** A smaller difference is luck: now and then somebody who is out is first in line. */
+/**
+ * A run counts as faster only if its time to finality is below this fraction of the other's.
+ * Smaller differences are noise from how often a crashed node is ranked first.
+ */
 const SAME_WAIT = 0.6
-/** For some twenty blocks. */
+/** The long run covers about twenty blocks, and the short run about seven. */
 const LONG_MS = 44_000
 const SHORT_MS = 16_000
 
@@ -140,7 +155,10 @@ const ON_RUNS: Partial<Record<LessonName, NonNullable<Lesson['on']>>> = {
   }
 }
 
-/** Of twenty blocks a share is luck in one run out of five. These show what holds for hundreds. */
+/**
+ * Over only twenty blocks, about one seed in five gives a misleading share of wins. These seeds
+ * agree with the result over hundreds of blocks.
+ */
 const SEEDS: Partial<Record<LessonName, readonly number[]>> = { speed: [100, 101, 104, 105, 106, 107] }
 
 const ON_RULES: Partial<Record<LessonName, Lesson['rule']>> = {

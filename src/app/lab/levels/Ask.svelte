@@ -1,7 +1,10 @@
 <script lang="ts">
   import { levelText } from '../../i18n/levels'
 
-  /** Before anybody touches anything: what will happen? What follows stays hidden until there is an answer. */
+  /**
+   * Asks the user to predict the outcome before a level starts. `question` holds the question
+   * followed by its possible answers. The rest of the run stays hidden until the user answers.
+   */
   let { ask, onanswer }: { ask: readonly string[]; onanswer: (guess: number) => void } = $props()
 </script>
 

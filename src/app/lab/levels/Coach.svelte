@@ -3,7 +3,7 @@
   import { LEVELS, type Level } from './levels'
   import type { Verdict } from './judges'
 
-  /** Beside the goal: what the run says to it, and how many moves are left. */
+  /** Shows whether the current run meets the level's goal and how many moves the user has left. */
   let { level, verdict, moves, guess }: { level: Level; verdict: Verdict; moves: number; guess: number | null } = $props()
 
   const isOver = $derived(level.most !== null && moves > level.most)

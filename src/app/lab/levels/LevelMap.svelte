@@ -6,7 +6,7 @@
   import { outBy, splitAt } from '../moment'
   import { LEVELS, LEVELS_KEY, type Chapter, type Level } from './levels'
 
-  /** All levels; each shows the room that it begins with. */
+  /** Lists all levels by chapter, each with an emblem that shows its starting network. */
   const solved = new Done(
     LEVELS_KEY,
     LEVELS.map(({ name }) => name)
@@ -14,7 +14,7 @@
   const chapters = Object.keys(levelText.chapters) as Chapter[]
   const next = $derived(LEVELS.find(({ name }) => !solved.has(name)) ?? null)
 
-  /** Side of an emblem, pixels, and its nodes' size. */
+  /** The side length of an emblem and the size of the avatars in it. */
   const SIDE = 104
   const NODE = 22
   const placesOf = ({ script }: Level) =>

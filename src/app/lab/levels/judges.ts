@@ -1,4 +1,4 @@
-/** Each level asks the run itself whether it is solved, and says why in the run's numbers. */
+/** Checks whether a run solves a level, and explains the verdict with numbers from that run. */
 import type { Act, LabScript } from '../../../bridge/lab'
 import { familyName } from '../../logic/families'
 import { levelText } from '../../i18n/levels'
@@ -8,16 +8,16 @@ import { VOTE } from '../moment'
 import type { Beside } from '../sideBySide'
 import type { Trace } from '../trace'
 
-/** What a judge looks at. */
+/** The input to a level check. */
 export interface Played {
   trace: Trace
   script: LabScript
-  /** The run as the level begins it. */
+  /** The trace of the level's unmodified run. */
   base: Trace
   at: number
-  /** The node that is chosen, or null. */
+  /** The selected node, or null. */
   node: number | null
-  /** The same script by the rules of every family; null while they are tried, and where no judge asks for them. */
+  /** The same script run under every family's rules. Null for levels that do not compare rules. */
   families: readonly Beside[] | null
 }
 
@@ -31,29 +31,38 @@ const { verdict: say } = levelText
 const no = (text: string): Verdict => ({ isSolved: false, text })
 const yes = (text: string): Verdict => ({ isSolved: true, text })
 
-/** A step of the slider's keys lands within this, ms. */
+/**
+ * A time within this distance of the target counts as a match, which allows for the slider's
+ * keyboard step.
+ */
 const SAME_MOMENT = 5
-/** Of a delay that somebody notices, ms. */
+/** The smallest delay that counts as noticeable. */
 const DELAYED = 100
-/** A block that is final within this has not waited for anybody, ms. */
+/** A block that is final within this time has not waited for a timeout or a missing vote. */
 const IN_TIME = 500
-/** Two strikes of the clock. */
+/** The chain counts as stalled after two block intervals without a final block. */
 const STOPPED_MS = 4000
 
 const name = ({ trace }: Played, node: number): string => trace.room.names[node]!
 
-/** From the clock to the first node that knows the height to be final, ms; null: nobody does. */
+/**
+ * Returns the time in ms from when a block was due until the first node finalised it, or null if no
+ * node has.
+ */
 function waitFor(trace: Trace, height: number): number | null {
   const story = trace.heights.get(height)
   const { finalAt } = outcomeOf(trace, story)
   return finalAt === null ? null : finalAt - dueAt(trace, story!)
 }
 
-/** When each height became final somewhere, in order. */
+/** Returns the time at which each final height was first finalised, in order of height. */
 const finals = (trace: Trace): number[] =>
   trace.stories.flatMap(story => (story.final.size === 0 ? [] : [Math.min(...[...story.final.values()].map(({ at }) => at))]))
 
-/** The longest time without a new final block, from the first one to the end of what is known. */
+/**
+ * Returns the longest gap without a new final block, between the first final block and the end of
+ * the trace.
+ */
 function longestPause(trace: Trace): number {
   const times = [...finals(trace).sort((a, b) => a - b), trace.until]
   return times.reduce((longest, time, i) => (i === 0 ? longest : Math.max(longest, time - times[i - 1]!)), 0)
@@ -61,7 +70,10 @@ function longestPause(trace: Trace): number {
 
 const isOut = (act: Act): boolean => act.do === 'off' || act.do === 'forget'
 
-/** How #3 went, against the run that nobody has touched. */
+/**
+ * Compares block 3's time to finality with the unmodified run. The user must have dropped a
+ * message.
+ */
 function third(played: Played, judge: (now: number, before: number) => boolean): Verdict {
   if (!played.script.acts.some(act => act.do === 'lose')) return no(say.loseOne)
   const [now, before] = [waitFor(played.trace, 3), waitFor(played.base, 3)!]
@@ -157,7 +169,7 @@ export const JUDGES = {
     const { trace } = played
     const heights = trace.room.names.map((_, node) => Math.max(0, ...trace.stories.filter(({ final }) => final.has(node)).map(({ height }) => height)))
     const [most, least] = [Math.max(...heights), Math.min(...heights)]
-    // The newest block may be on its way to some of them.
+    // Allow a difference of one, because the latest block may still be in flight to some nodes.
     return least >= 3 && most - least <= 1 ? yes(say.agree(least)) : no(say.apart(most, least))
   },
   sentTwice(played) {
@@ -207,7 +219,7 @@ export const JUDGES = {
     const honest = names.length - script.acts.filter(act => act.do === 'lie').length
     const isOn = finals(trace).some(time => time > STOPPED_MS)
     if (!isOn || honest < quorum) return no(say.tooSmall(names.length, honest, quorum))
-    // The smallest room of which more than two thirds are honest.
+    // Require the smallest network in which more than two thirds of the nodes are honest.
     return names.length === 3 * (names.length - honest) + 1 ? yes(say.largeEnough(names.length, quorum)) : no(say.larger(names.length))
   },
   twoFinals({ trace }) {

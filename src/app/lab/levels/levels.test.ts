@@ -31,7 +31,9 @@ interface Solution {
 }
 
 const out = (node: number, at: number): Act => ({ do: 'off', node, at, until: null })
-/** Votes for the third block that reach a node: `late`, after it has enough of them. */
+/**
+ * Returns the votes for block 3 that arrive after (`late`) or before their receiver has a quorum.
+ */
 const votesFor3 = (trace: Trace, late: boolean) =>
   Array.from({ length: trace.length }, (_, i) => i).filter(i => {
     const { kind, height, to, nth } = nameOf(trace, i)
@@ -40,7 +42,7 @@ const votesFor3 = (trace: Trace, late: boolean) =>
   })
 const lastFinal = (trace: Trace, height: number) => [...trace.heights.get(height)!.final].sort(([, a], [, b]) => b.at - a.at)[0]![0]
 
-/** One way through each level. */
+/** One solution for each level. */
 const SOLUTIONS: Record<LevelName, (level: Level, base: Trace) => Solution> = {
   fourthVote: (_, base) => ({ at: Math.min(...[...base.heights.get(3)!.proved.values()].map(({ at }) => at)) }),
   lastToKnow: (_, base) => ({ node: lastFinal(base, 3) }),
@@ -80,8 +82,8 @@ const SOLUTIONS: Record<LevelName, (level: Level, base: Trace) => Solution> = {
   })
 }
 
-describe('the levels of the lab', () => {
-  it('are twenty, each with a title, and an answer where something is asked', () => {
+describe('lab levels', () => {
+  it('defines twenty levels, each with a title and with a valid answer if it asks a question', () => {
     expect(LEVELS.map(({ name }) => name)).toEqual(Object.keys(levelText.titles))
     expect(LEVELS.map(({ number }) => number)).toEqual(Array.from({ length: 20 }, (_, i) => i + 1))
     for (const { name, answer } of LEVELS) expect(levelText.asks[name] === undefined, name).toBe(answer === null)
@@ -89,7 +91,7 @@ describe('the levels of the lab', () => {
   })
 
   it.each(LEVELS.map(level => [level.number, level.name, level] as const))(
-    '%i, %s: not solved at first, and solved by what solves it',
+    'level %i (%s) starts unsolved and accepts its reference solution',
     async (_, name, level) => {
       const until = level.at + JUDGED_MS
       const base = await play(level.script, until)

@@ -1,4 +1,4 @@
-/** Twenty levels: how each begins, how many moves it allows, and who judges it. */
+/** Defines the twenty levels, each with its starting run, move limit and check. */
 import type { Act, LabScript } from '../../../bridge/lab'
 import type { LevelName } from '../../i18n/levels'
 import { JUDGES } from './judges'
@@ -11,17 +11,17 @@ export interface Level {
   name: LevelName
   chapter: Chapter
   script: LabScript
-  /** The moment at which it begins, ms since the start. */
+  /** The time at which the level opens, in ms since the start of the run. */
   at: number
-  /** Null: as many as one likes. */
+  /** The move limit, or null if there is none. */
   most: number | null
-  /** Fewest moves that solve it; null: it takes none. */
+  /** The fewest moves that solve the level, or null if it needs no moves. */
   best: number | null
-  /** Acts of the script that one has to find out. */
+  /** Whether the script's faults are hidden, so that the user has to discover them. */
   isHidden: boolean
-  /** The judge compares all families. */
+  /** Whether the check needs a run under every family's rules. */
   comparesRules: boolean
-  /** Which of the answers is right, from 0; null: nothing is asked. */
+  /** The index of the correct prediction, or null if the level asks no question. */
   answer: number | null
   judge: Judge
 }
@@ -30,7 +30,7 @@ type Plan = Partial<Omit<Level, 'number' | 'name' | 'chapter' | 'script' | 'judg
 
 const ROOM: LabScript = { family: 'midnight', mode: 'lowestHash', seed: 7, nodes: 5, acts: [] }
 const out = (node: number, at = 4500): Act => ({ do: 'off', node, at, until: null })
-/** The votes for the third block are about to be sent. */
+/** The time just before the votes for block 3 are sent. */
 const THIRD = 6050
 
 const PLANS: Record<Chapter, Partial<Record<LevelName, Plan>>> = {
@@ -74,10 +74,13 @@ const PLANS: Record<Chapter, Partial<Record<LevelName, Plan>>> = {
 
 const DEFAULTS = { most: null, best: null, isHidden: false, comparesRules: false, answer: null, at: 6000 }
 
-/** What comes in so much time after the moment is judged, too, virtual ms: seven blocks. */
+/**
+ * How far past the current time a level's run is simulated and checked, in virtual ms. This covers
+ * seven blocks.
+ */
 export const JUDGED_MS = 15_000
 
-/** Where the browser keeps which ones are solved. */
+/** The browser storage key for the solved levels. */
 export const LEVELS_KEY = 'quorumble.levels'
 
 export const LEVELS: readonly Level[] = Object.entries(PLANS)
@@ -94,7 +97,10 @@ export const LEVELS: readonly Level[] = Object.entries(PLANS)
 
 const keyOf = (act: Act): string => JSON.stringify({ ...act, until: undefined })
 
-/** How many things somebody has done to the script that a level began with. What lasts and was ended is one. */
+/**
+ * Counts the faults that the user has added to, changed in or removed from a level's script. Ending
+ * an ongoing fault counts as one move.
+ */
 export function movesIn(base: readonly Act[], acts: readonly Act[]): number {
   const same = new Set(base.map(act => JSON.stringify(act)))
   const [old, now] = [new Set(base.map(keyOf)), new Set(acts.map(keyOf))]

@@ -7,7 +7,10 @@
   import type { Lab } from '../labState.svelte'
   import { exampleOf, type ExampleName } from './examples'
 
-  /** Somebody's own rules, written beside the picture. `words`: the text as it is being written. */
+  /**
+   * An editor for the user's custom rules, shown beside the diagram. `rulesSource` is the text in
+   * the editor.
+   */
   let { lab, words = $bindable(), onclose, oncompare }: { lab: Lab; words: string; onclose: () => void; oncompare: () => void } = $props()
 
   const { own: text } = labText
@@ -16,7 +19,7 @@
   let isTrying = $state(false)
   let refused = $state<{ line: number | null; message: string } | null>(null)
   const current = $derived(lab.script.own ?? null)
-  /** What went wrong while it ran. */
+  /** The first error that the script raised during the run. */
   const trouble = $derived((void lab.told, current === null ? null : lab.trace!.trouble))
   const problem = $derived(refused ?? (trouble === null ? null : { line: trouble.line, message: text.trouble(trouble.at, trouble.line, trouble.text) }))
   const marks = $derived(problem?.line == null ? [] : [{ line: problem.line, severity: 'error' as const, message: problem.message }])
@@ -26,7 +29,7 @@
     refused = null
     const script = { ...lab.script, own: { text: words, isRule: true } }
     try {
-      // What cannot be played leaves the picture as it is.
+      // Open the script on trial first, so that an invalid one leaves the current run unchanged.
       const opened = await lab.connection.api.openLab(played({ script, ...(lab.cast === null ? {} : { cast: lab.cast }) }))
       if (opened.ok) {
         await lab.connection.api.closeLab(opened.value.id)

@@ -1,8 +1,11 @@
-/** A script to begin with for each thing that somebody's own rules may decide. They speak of the nodes that are in the picture. */
+/**
+ * An example script for each function that custom rules can define. The examples use the names of
+ * the nodes in the current run.
+ */
 
 export type ExampleName = 'rank' | 'taste' | 'lie'
 
-/** @param names of the run's nodes, three at least */
+/** Returns the source of an example, given the names of the run's nodes (at least three). */
 export function exampleOf(name: ExampleName, [first, second]: readonly string[]): string {
   const [one, other] = [first, second].map(each => JSON.stringify(each))
   return {

@@ -21,7 +21,7 @@ async function play(text: string | null, more: Partial<OwnWords> = {}): Promise<
   return piece.value
 }
 
-/** Who made the final blocks, in their order, and when each was final first. */
+/** Returns the proposer and the time to finality of each final block, in order. */
 function finalsOf({ marks, blocks }: LabPiece): { maker: number; took: number }[] {
   const firsts = new Map<number, { maker: number; took: number }>()
   marks.mark.forEach((mark, i) => {
@@ -31,21 +31,22 @@ function finalsOf({ marks, blocks }: LabPiece): { maker: number; took: number }[
   return [...firsts.values()]
 }
 
-/** What became of messages of a kind from this node, by receiver. */
+/** Returns the receiver and the fate of each message of this kind that the node sent. */
 const fatesOf = ({ messages: m }: LabPiece, from: number, kind: (typeof LAB_KINDS)[number]) =>
   [...m.to].flatMap((to, i) => (m.from[i] === from && LAB_KINDS[m.kind[i]!] === kind ? [{ to, fate: FATES[m.fate[i]!]! }] : []))
 
-describe('own rules', () => {
-  it('the order of a script is the order of the room: all go by it, and it may count who has made how much', async () => {
+describe('custom rules', () => {
+  it('ranks proposers on all nodes with the script’s rank function, which can read block counts', async () => {
     const fair = finalsOf(await play(exampleOf('rank', NAMES))).map(({ maker }) => maker)
     expect(fair.length).toBeGreaterThanOrEqual(5)
-    // Whoever has made none goes first, so the first five blocks have five makers.
+    // Nodes without a block are ranked first, so the first five blocks have five different
+    // proposers.
     expect(new Set(fair.slice(0, 5)).size).toBe(5)
     const always = finalsOf(await play('const rank = node => (node.name === "Wren" ? 0 : 1)')).map(({ maker }) => maker)
     expect(new Set(always)).toEqual(new Set([3]))
   })
 
-  it('a taste delays votes and decides nothing', async () => {
+  it('delays votes with the taste function without changing which blocks win', async () => {
     const rank = 'const rank = node => node.number\n'
     const [calm, sour] = [await play(rank), await play(`${rank}function taste(judge, block) { return judge.number < 2 ? 1 : 0 }`)]
     expect(finalsOf(sour).map(({ maker }) => maker)).toEqual(
@@ -57,7 +58,7 @@ describe('own rules', () => {
     expect(sour.broken).toBeNull()
   })
 
-  it('a cheat keeps its votes from all but one, also where the built-in rules hold', async () => {
+  it('withholds, delays and corrupts messages with the lie function, also under the built-in rules', async () => {
     const text = exampleOf('lie', NAMES)
     for (const isRule of [true, false]) {
       const votes = fatesOf(await play(text, { isRule }), 0, 'vote')
@@ -68,7 +69,7 @@ describe('own rules', () => {
     expect(new Set(fatesOf(changed, 2, 'final').map(({ to, fate }) => `${to} ${fate}`))).toEqual(new Set(['0 arrived', '1 arrived', '3 changed', '4 arrived']))
   })
 
-  it('the same script is the same run, whatever chance it takes', async () => {
+  it('produces the same run from the same script, even if the script calls Math.random', async () => {
     const text = 'function rank(node) { return Math.random() }'
     const [one, two, without] = [await play(text), await play(text), await play(null)]
     expect(one.digest).toBe(two.digest)
@@ -76,7 +77,7 @@ describe('own rules', () => {
     expect(one.trouble).toBeNull()
   })
 
-  it('says what is wrong with a script, and in which line', async () => {
+  it('reports script errors with their line numbers', async () => {
     const refusedFor = async (text: string) => {
       const opened = await runs.open({ ...SCRIPT, own: { text, isRule: true } })
       return opened.ok ? null : opened.message
@@ -92,11 +93,11 @@ describe('own rules', () => {
       line: null,
       text: expect.stringMatching(/^rank must give a number, and gave "\w+"\.$/) as string
     })
-    // Whoever says nothing of use is as good as nobody: the room goes on.
+    // A function that never returns is ignored, and the chain still makes progress.
     expect(finalsOf(await play('const rank = () => { for (;;) {} }')).length).toBeGreaterThan(3)
   })
 
-  it('fits into a link with its names, or there is none', () => {
+  it('round-trips a script and node names through a link, and rejects oversized or malformed ones', () => {
     const own = { text: exampleOf('lie', NAMES), isRule: true }
     const link = { script: { ...SCRIPT, own }, at: 6100, cast: { names: NAMES, places: [0, 1, 2, 3, 4] } }
     const query = queryOf(link)!

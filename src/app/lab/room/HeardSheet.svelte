@@ -7,7 +7,10 @@
   import { outBy } from '../moment'
   import type { RoomReel } from './roomReel.svelte'
 
-  /** What was heard of one node about the height that is looked at. `without`: the simulation in which it is out. */
+  /**
+   * Lists the messages that this tab received from one node for the current height. `crashHref`
+   * links to a simulation in which that node has crashed.
+   */
   let { reel, node, without }: { reel: RoomReel; node: number; without: string | null } = $props()
 
   const { heard } = labText

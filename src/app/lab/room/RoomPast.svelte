@@ -19,10 +19,13 @@
   import { sayHeard } from './say'
   import '../bench.css'
 
-  /** The last minutes of the room that this tab is in, wound back. From any moment of it a simulation goes on. */
+  /**
+   * Replays the last few minutes of this tab's room. The user can continue from any moment in a
+   * simulation.
+   */
   const { session, router } = useApp()
 
-  /** How often whoever looks at the end sees what is new, ms. */
+  /** How often new messages are fetched while playback is at the end of the recording. */
   const NEW_EVERY_MS = 1000
 
   const reel = new RoomReel(
@@ -118,7 +121,10 @@
   .lab-table {
     --below: 4.5rem;
   }
-  /* There the buttons come first. */
+  /*
+   * On narrow screens, reserve no extra space below the diagram, because the playback buttons take
+   * priority.
+   */
   @media (max-width: 719px) {
     .lab-table {
       --below: 0rem;

@@ -14,10 +14,10 @@ const INTERVAL = 5000
 const RULES = { family: 'midnight', mode: 'lowestHash', intervalMs: INTERVAL }
 const key = (node: number) => String(node).repeat(64)
 const hash = (height: number) => height.toString(16).padStart(8, '0').repeat(8)
-/** The last one has joined, and does not vote yet. */
+/** The last agent has joined but is not a validator yet. */
 const agents = NAMES.map((name, node) => ({ publicKey: key(node), name, mine: node === 1, validator: node < 4 }) as AgentView)
 
-/** Made by Ash, heard by Moth: everybody's vote comes 10 ms after that of the one before. */
+/** A block proposed by Ash, as recorded by Moth. The votes arrive 10 ms apart. */
 function block(height: number, voters: readonly number[], isFinal = voters.length > 2): HeardBlock {
   const at = FROM + (height - 100) * INTERVAL
   const votes = (later: number) => voters.map((voter, i) => ({ voter: key(voter), at: at + later + 10 * i }))
@@ -40,20 +40,20 @@ function room(blocks: HeardBlock[], until: number) {
 const say = (heard: ReturnType<typeof room>, time: number) => sayHeard(heard, heardMoment(heard, time))
 
 const ALL = [0, 1, 2, 3]
-/** From the fourth block on Wren is silent; the last one has two votes of four. */
+/** Wren is silent from the fourth block onwards, and the last block has only two of four votes. */
 const blocks = [block(101, ALL), block(102, ALL), block(103, ALL), block(104, [0, 1, 2]), block(105, [0, 1, 2]), block(106, [0, 1])]
 
-describe('the real room on the slider of the lab', () => {
+describe('room replay', () => {
   const heard = room(blocks, 8 * INTERVAL)
 
-  it('seats whoever votes, and this tab', () => {
+  it('includes the validators and this tab’s node as members', () => {
     expect(heard.members.map(({ name }) => name)).toEqual(NAMES.slice(0, 4))
     expect(heard.me).toBe(1)
     const watching = agents.map((agent, node) => ({ ...agent, mine: node === 4 }))
     expect(membersOf(watching, []).map(({ place }) => place)).toEqual([0, 1, 2, 3, 4])
   })
 
-  it('knows at each moment what this node knew, and of the others only that they have voted', () => {
+  it('shows the votes that this node had counted, and only whether the other nodes had voted', () => {
     const at = INTERVAL + 35
     const { story, seats } = heardMoment(heard, at)
     expect(story!.height).toBe(101)
@@ -62,7 +62,7 @@ describe('the real room on the slider of the lab', () => {
     expect(heardMoment(heard, 2 * INTERVAL - 100).seats[1]!.isFinal).toBe(true)
   })
 
-  it('says each moment in a sentence', () => {
+  it('narrates each phase of a recorded round', () => {
     expect(say(heard, 0).head).toBe('Nothing has been heard yet.')
     expect(say(heard, INTERVAL + 1).head).toBe('Ash’s block #101 is here.')
     expect(say(heard, INTERVAL + 35)).toMatchObject({ head: 'Ash’s block #101 has 2 votes.', note: 'Not heard yet: Fern and Wren.' })
@@ -71,14 +71,14 @@ describe('the real room on the slider of the lab', () => {
     expect(say(heard, 8 * INTERVAL)).toMatchObject({ head: 'Nobody can decide #106.', note: 'For 10.0 s by now. Not heard: Fern and Wren.' })
   })
 
-  it('shows who was not heard, from the first round without a word', () => {
+  it('shows a node as silent from the first round without a message from it', () => {
     const isOut = (time: number) => heardMoment(heard, time).seats.map(seat => seat.isOut)
     expect(isOut(4 * INTERVAL - 1)).toEqual([false, false, false, false])
     expect(isOut(4 * INTERVAL + 1)).toEqual([false, false, false, true])
     expect(isOut(8 * INTERVAL)).toEqual([false, false, true, true])
   })
 
-  it('goes on as a simulation of the same people, by the same rules and at the same pace, without those who were away', async () => {
+  it('continues as a simulation with the same members, rules and interval, with silent nodes crashed', async () => {
     const link = simulationOf(heard, 5 * INTERVAL)
     expect(link.cast).toEqual({ names: NAMES.slice(0, 4), places: [0, 1, 2, 3] })
     expect(link.script).toMatchObject({ family: 'midnight', mode: 'lowestHash', nodes: 4, pace: INTERVAL, acts: [{ do: 'off', node: 3, at: 0, until: null }] })
@@ -93,7 +93,7 @@ describe('the real room on the slider of the lab', () => {
     expect(piece.value.blocks.filter(({ height }) => height === 2).every(({ madeAt }) => madeAt >= 2 * INTERVAL)).toBe(true)
   })
 
-  it('fills a room of one up to the least that the lab has, with marks of their own', () => {
+  it('pads a one-node room to the lab’s minimum size, with a distinct avatar for each node', () => {
     const alone = heardRoom({ from: FROM, until: FROM + 1, blocks: [] }, membersOf([agents[1]!], []), key(1), RULES)
     expect(simulationOf(alone, 0)).toMatchObject({ script: { nodes: 3 }, cast: { names: ['Moth', '', ''], places: [0, 1, 2] } })
   })

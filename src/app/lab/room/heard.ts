@@ -1,4 +1,4 @@
-/** The last minutes of the room that this tab is in, as its own node heard them, in the form of a run of the lab. */
+/** Converts the messages that this tab's node recorded in the last few minutes into a lab trace. */
 import { LAB_KINDS, LEAST_NODES, LEAST_PACE_MS, MARKS, MOST_NODES, MOST_PACE_MS } from '../../../bridge/lab'
 import type { Act, LabBlock, LabPiece, LabScript } from '../../../bridge/lab'
 import type { LabLink } from '../../../bridge/labLink'
@@ -9,19 +9,28 @@ import type { Moment } from '../moment'
 import { Trace } from '../trace'
 import type { HeightStory } from '../trace'
 
-/** Of a block, from its first word to the last, the picture makes room for so many ms of the lab's, however quick the room is. */
+/**
+ * The length on the time scale of a typical block, from its arrival to its finalisation. Busy time
+ * is stretched to this length, within the limits below, however fast the room is.
+ */
 const BLOCK_PLACE = 240
 const BUSY_SHARES = { least: 0.1, most: 8 } as const
-/** A message is seen under way for so long before it comes in, in the same measure. When it set out nobody can tell. */
+/**
+ * How long a message is shown in flight before it arrives, in time scale units. Its real sending
+ * time is unknown.
+ */
 const WAY_PLACE = 60
-/** Whoever is silent for more of the room's paces than this is away; a vote that is late by less is only late. */
+/**
+ * A node that is silent for more than this many block intervals is shown as down. A shorter silence
+ * is only a late vote.
+ */
 const SILENT_PACES = 1.5
 
-/** Somebody who makes blocks or votes. */
+/** A node that appears in the replay. */
 export interface Member {
   publicKey: Hex
   name: string
-  /** In the order of joining. */
+  /** The node's position in the room's join order, which selects its avatar. */
   place: number
 }
 
@@ -31,24 +40,27 @@ export interface RoomRulesNow extends FamilyRules {
 
 export interface HeardRoom {
   trace: Trace
-  /** Its acts are the times at which somebody was not heard. */
+  /** A script whose faults are the periods in which a node was silent. */
   script: LabScript
   members: readonly Member[]
-  /** This node, among the members. */
+  /** The index of this tab's node in `members`. */
   me: number
-  /** The clock at the trace's start, milliseconds since 1970. */
+  /** The wall-clock time at the start of the trace, in ms since the Unix epoch. */
   beganAt: number
-  /** Heights in order. */
+  /** The timelines in order of height. */
   stories: readonly HeightStory[]
 }
 
-/** Whoever votes, has said anything in this time, or is this tab. */
+/**
+ * Returns the validators, any other nodes that proposed or voted in these blocks, and this tab's
+ * node.
+ */
 export function membersOf(agents: readonly AgentView[], blocks: readonly HeardBlock[]): Member[] {
   const heard = new Set(blocks.flatMap(({ maker, votes, finalVotes }) => [maker, ...[...votes, ...finalVotes].map(({ voter }) => voter)]))
   const all = agents.flatMap(({ publicKey, name, mine, validator }, place) =>
     mine || validator || heard.has(publicKey) ? [{ publicKey, name, place, mine }] : []
   )
-  // A ring has room for so many; this tab is always among them.
+  // The ring has space for a limited number of nodes, and this tab's node is always included.
   const others = all.filter(({ mine }) => !mine).slice(0, MOST_NODES - 1)
   return all.filter(member => member.mine || others.includes(member)).map(({ publicKey, name, place }) => ({ publicKey, name, place }))
 }
@@ -66,7 +78,7 @@ const median = (values: readonly number[]): number | null => values.toSorted((a,
 export function heardRoom({ from, until, blocks }: RoomPast, members: readonly Member[], ownKey: Hex, rules: RoomRulesNow): HeardRoom {
   const number = new Map(members.map(({ publicKey }, i) => [publicKey, i]))
   const me = number.get(ownKey)!
-  // Of a block that nobody has shown there is nothing to draw.
+  // Skip blocks whose proposer is unknown or not a member, and blocks from before the recording.
   const shown = blocks.filter(({ maker, at }) => maker !== null && number.has(maker) && at >= from).sort((a, b) => a.at - b.at)
   const rows = shown.flatMap(({ height, maker, at, votes, finalVotes }, block): Row[] => [
     { kind: 'block', height, block, from: number.get(maker!)!, at },
@@ -99,7 +111,7 @@ function columnsOf(
   number: ReadonlyMap<Hex | null, number>,
   { me, from, wayMs }: { me: number; from: number; wayMs: number }
 ): Pick<LabPiece, 'messages' | 'marks' | 'blocks'> {
-  // A clock that was set back meanwhile is no reason for a time before the beginning.
+  // Clamp to zero in case the system clock was set back during the recording.
   const since = (at: number): number => Math.max(0, at - from)
   const sent = rows
     .map(row => ({ ...row, sentAt: since(row.at - (row.from === me ? 0 : wayMs)), arriveAt: since(row.at) }))
@@ -131,7 +143,11 @@ function columnsOf(
   }
 }
 
-/** From the beginning of a round that somebody said nothing about, to their next word. Rounds without any vote tell nothing about anybody. */
+/**
+ * Finds the periods in which a node was silent, from the start of a round without a message from it
+ * until its next message. Rounds without any votes are ignored, because they reveal nothing about a
+ * single node.
+ */
 function silences(
   rows: readonly Row[],
   nodes: number,
@@ -165,14 +181,17 @@ function silences(
   return silent.filter(({ at, until }) => (until ?? now) - at > SILENT_PACES * intervalMs)
 }
 
-/** The height that was being decided then, as far as this node knew. */
+/** Returns the height that was being decided at this time, as far as this tab's node knew. */
 function storyAt(stories: readonly HeightStory[], time: number): HeightStory | null {
   const begun = stories.filter(({ struckAt }) => struckAt <= time)
   const proved = begun.findLastIndex(story => [...story.proved.values()].some(({ at }) => at <= time))
   return begun[proved + 1] ?? begun[proved] ?? null
 }
 
-/** What this node knew. Of the others it knew that they had voted, and nothing of what they had counted. */
+/**
+ * Returns what this tab's node knew at this time. It knows whether the other nodes have voted, but
+ * not which votes they have counted.
+ */
 export function heardMoment({ trace, script, me, stories }: HeardRoom, time: number): Moment {
   const moment = momentAt(trace, script, time, storyAt(stories, time))
   const own = moment.seats[me]!
@@ -183,19 +202,22 @@ export function heardMoment({ trace, script, me, stories }: HeardRoom, time: num
   }
 }
 
-/** A simulation of the same people, by the same rules and at the same pace, in which those are missing who were not heard then. Its chain begins anew. */
+/**
+ * Builds a link to a simulation with the same members, rules and block interval, in which the nodes
+ * that were silent at `time` have crashed. The simulation starts a new chain.
+ */
 export function simulationOf({ members, script, trace, stories }: HeardRoom, time: number, acts: readonly Act[] = []): LabLink {
   const pace = Math.max(LEAST_PACE_MS, Math.min(MOST_PACE_MS, trace.room.intervalMs))
   const out = script.acts.flatMap(act => ('until' in act && 'node' in act && act.at <= time && (act.until === null || time < act.until) ? [act.node] : []))
   const away = out.map((node): Act => ({ do: 'off', node, at: 0, until: null }))
   const nodes = Math.max(LEAST_NODES, members.length)
   const hash = trace.blocks[storyAt(stories, time)?.blocks[0] ?? 0]?.hash ?? '7'
-  // Whoever fills an empty seat has the next mark that nobody has.
+  // Nodes added to reach the lab's minimum size get the next unused avatars.
   const places = Array.from({ length: nodes }, (_, node) => members[node]?.place ?? Math.max(...members.map(({ place }) => place)) + 1 + node - members.length)
   const names = Array.from({ length: nodes }, (_, node) => members[node]?.name ?? '')
   return {
     script: { family: script.family, mode: script.mode, seed: Number.parseInt(hash.slice(0, 8), 16), nodes, pace, acts: [...away, ...acts] },
-    // The third block's votes are under way.
+    // Open the run while the votes for block 3 are in flight.
     at: Math.round(3 * pace + 120),
     cast: { names, places }
   }

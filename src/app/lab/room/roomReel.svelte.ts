@@ -1,4 +1,7 @@
-/** The last minutes of the real room on the lab's slider. What has been is looked at as it stands; whoever looks at its end sees it grow. */
+/**
+ * The playback state for the last few minutes of the real room. Playback follows new messages only
+ * while it is at the end of the recording.
+ */
 import type { Result } from '../../../bridge/api'
 import type { HeardBlock, RoomPast } from '../../../bridge/past'
 import type { AgentView, Hex } from '../../../bridge/views'
@@ -8,7 +11,7 @@ import type { Trace } from '../trace'
 import { heardMoment, heardRoom, membersOf } from './heard'
 import type { HeardRoom, RoomRulesNow } from './heard'
 
-/** What the page knows of the room beside what its node has heard. */
+/** The information about the room that the replay needs in addition to the recorded messages. */
 export interface Around {
   agents: readonly AgentView[]
   ownKey: Hex
@@ -17,7 +20,7 @@ export interface Around {
 
 export class RoomReel extends Reel {
   room = $state.raw<HeardRoom | null>(null)
-  /** Why there is nothing; null: there is, or it is not known yet. */
+  /** The reason why the recording could not be loaded, or null. */
   failure = $state<string | null>(null)
   readonly #blocks = new Map<Hex, HeardBlock>()
   #until = 0
@@ -49,7 +52,7 @@ export class RoomReel extends Reel {
     const { agents, ownKey, rules } = this.around()
     const heard = [...this.#blocks.values()]
     const members = membersOf(agents, heard)
-    // Whoever has just come is not on the chain yet.
+    // A node that has just joined is not on the chain yet.
     if (!members.some(({ publicKey }) => publicKey === ownKey)) return
     const wasAtEnd = this.isAtEnd
     const room = heardRoom({ from, until, blocks: heard }, members, ownKey, rules)
@@ -71,7 +74,10 @@ export class RoomReel extends Reel {
   }
 }
 
-/** The votes for the newest final block are coming in: something is to be seen at once. */
+/**
+ * Returns a time at which the votes for the latest final block are arriving, so the first frame
+ * shows some activity.
+ */
 function firstMoment({ stories, trace, me }: HeardRoom): number {
   const story = stories.findLast(({ final }) => final.has(me))
   return story === undefined ? trace.until : Math.round((story.struckAt + story.final.get(me)!.at) / 2)

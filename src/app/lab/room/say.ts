@@ -1,4 +1,4 @@
-/** The sentence that a moment of the real room deserves: only what this tab's node knew then. */
+/** Describes a moment of the real room, using only what this tab's node knew at that time. */
 import { labText } from '../../i18n/lab'
 import type { Moment } from '../moment'
 import type { Said } from '../say'
@@ -6,7 +6,7 @@ import type { HeardRoom } from './heard'
 
 const { heard } = labText
 
-/** A round that takes longer than so many of the room's paces stands still. */
+/** A round that lasts longer than this many block intervals is described as stalled. */
 const STANDS_PACES = 1.5
 
 export function sayHeard({ trace, me, members }: HeardRoom, { at, story, leader, seats }: Moment): Said {

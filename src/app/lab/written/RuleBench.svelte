@@ -18,7 +18,11 @@
   import { Anew } from './anew'
   import '../bench.css'
 
-  /** A rule that does not hold, played with the sound one beside it on one seed. Both can be wound back; nobody touches them. `id` null: a choice of them; `seed` null: a run that is known to show it. */
+  /**
+   * Simulates a flawed rule and its sound counterpart with the same seed. The user can rewind both
+   * runs but cannot add faults. If `id` is null, it lists the rules. If `seed` is null, it uses a
+   * seed that is known to show the flaw.
+   */
   let { session, id, seed }: { session: Session; id: string | null; seed: number | null } = $props()
   const { written: text } = labText
 
@@ -66,7 +70,7 @@
     reel.goTo(at)
   }
 
-  /** Another run that shows the same, from nothing but the rule. */
+  /** The running search for another seed that shows the same flaw, or null. */
   let anew = $state.raw<Anew | null>(null)
   let tried = $state(0)
   async function look(rule: string) {
@@ -85,7 +89,10 @@
     if (anew !== null) anew.isOn = false
   })
 
-  /** Where something is broken; else where the two runs part. */
+  /**
+   * The time of the invariant violation or, if there is none, the time at which the two runs
+   * diverge.
+   */
   const faultAt = $derived(traces === null ? 0 : (traces.written.broken?.at ?? differenceOf(traces.sound, traces.written)?.firstAt ?? 0))
   const said = $derived.by(() => {
     if (reel.trace === null || reel.moment === null) return null
@@ -162,7 +169,10 @@
   .lab-table {
     --below: 9rem;
   }
-  /* There the buttons come first. */
+  /*
+   * On narrow screens, reserve no extra space below the diagram, because the playback buttons take
+   * priority.
+   */
   @media (max-width: 719px) {
     .lab-table {
       --below: 0rem;

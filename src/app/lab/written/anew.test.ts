@@ -15,9 +15,9 @@ const api = {
   }
 }
 
-describe('the search for a run in which a rule fails', () => {
+describe('FailingSeedSearch', () => {
   const rules = AS_WRITTEN.map(({ id }) => id)
-  it.each(rules)('finds one for %s, whatever it begins with', async rule => {
+  it.each(rules)('finds a seed with which the flawed rule %s fails and its sound version does not', async rule => {
     const random = new Random(7)
     const anew = new Anew(api, rule, below => random.below(below))
     let runs = 0
@@ -29,7 +29,7 @@ describe('the search for a run in which a rule fails', () => {
     expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
   })
 
-  it('ends when it is told to, and says what the simulator refuses', async () => {
+  it('returns null when stopped, and throws the simulator’s error for an unknown rule', async () => {
     const anew = new Anew({ asWritten: async () => ({ ok: true, value: { failed: { written: false, sound: false } } }) }, 'x', () => 0)
     expect(await anew.run(tried => (anew.isOn = tried < 3))).toBeNull()
     await expect(new Anew(api, 'none', () => 0).run(() => undefined)).rejects.toThrow('There is no such rule.')

@@ -1,13 +1,13 @@
-/** Looks for another run in which a rule fails as it was written: nothing is known but the rule. */
+/** Tries random seeds to find another run in which a flawed rule fails. */
 import type { SimApi } from '../../../bridge/api'
 import { byChance } from '../search'
 import type { Draw } from '../search'
 
-/** A seed has so many values in an address. */
+/** The largest seed to try, which keeps the seed short enough for the URL. */
 const SEEDS = 100_000
 
 export class Anew {
-  /** False ends it after the present run. */
+  /** Set this to false to stop the search after the current run. */
   isOn = true
 
   constructor(
@@ -17,9 +17,10 @@ export class Anew {
   ) {}
 
   /**
-   * @param tell hears how many runs have been played
-   * @returns the seed of one in which the rule as written fails and the sound one does not; null when it was ended
-   * @throws Error when the simulator refuses to play
+   * @param onProgress receives the number of runs tried so far
+   * @returns a seed with which the flawed rule fails and the sound rule does not, or null if the
+   *   search was stopped
+   * @throws Error if the simulator rejects the request
    */
   async run(tell: (tried: number) => void): Promise<number | null> {
     for (let tried = 1; this.isOn; tried++) {

@@ -1,18 +1,26 @@
-/** Drawings as data: filled and stroked SVG paths, painted on a canvas or put into an `<svg>` alike. Everything in this folder was drawn for this project and is CC0. */
+/**
+ * Building blocks for the meme artwork. A drawing is a list of filled and stroked SVG paths, which
+ * can be painted on a canvas or placed in an `<svg>`. All artwork in this folder was drawn for this
+ * project and is released under CC0.
+ */
 
-/** Index into PALETTE, or the colour that the layer names. */
+/** An index into `PALETTE`, or `tint` for the colour chosen for the layer. */
 export type Ink = number | 'tint'
 
 export interface Shape {
   readonly d: string
   readonly fill?: Ink
   readonly stroke?: Ink
-  /** Of the stroke, in units of the drawing. */
+  /** The stroke width, in the drawing's units. */
   readonly width?: number
   readonly opacity?: number
 }
 
-/** PALETTE_SIZE of core/memes/recipe.ts. Names for a picker and for a description; the values are the page's own in both themes, for a picture is the same for everybody. */
+/**
+ * The meme colours, each with a name for the colour picker and for descriptions. They are the same
+ * in both themes, so that a meme looks the same to all users. The length must match `PALETTE_SIZE`
+ * in core/memes/recipe.ts.
+ */
 export const PALETTE = [
   ['ink', '#16181f'],
   ['paper', '#fffefb'],
@@ -55,7 +63,7 @@ export const colourOf = (index: number): string => PALETTE[index]?.[1] ?? PALETT
 
 export const fill = (d: string, ink: Ink, opacity?: number): Shape => (opacity === undefined ? { d, fill: ink } : { d, fill: ink, opacity })
 export const line = (d: string, ink: Ink, width: number, opacity?: number): Shape => ({ d, stroke: ink, width, ...(opacity === undefined ? {} : { opacity }) })
-/** Filled, with an outline. */
+/** Returns a filled shape with an outline. */
 export const inked = (d: string, ink: Ink, outline: Ink, width: number): Shape => ({ d, fill: ink, stroke: outline, width })
 
 export const rect = (x: number, y: number, w: number, h: number, r = 0): string =>
@@ -66,13 +74,16 @@ export const circle = (x: number, y: number, r: number): string => `M${x - r} ${
 export const ellipse = (x: number, y: number, rx: number, ry: number): string => `M${x - rx} ${y}a${rx} ${ry} 0 1 0 ${2 * rx} 0a${rx} ${ry} 0 1 0 ${-2 * rx} 0Z`
 export const polygon = (...points: readonly (readonly [number, number])[]): string => `M${points.map(point => point.join(' ')).join('L')}Z`
 
-/** The same figure many times: one path. */
+/** Joins several paths into one, so that they share a single fill or stroke. */
 export const many = (...paths: string[]): string => paths.join('')
 
-/** Width of the lines around figures, units of the canvas. */
+/** The width of the outlines in the artwork, in canvas units. */
 export const OUTLINE = 9
 
-/** Bodies of nodes: the shapes that agents have everywhere on the page. Centre and half width. */
+/**
+ * Body outlines for cartoon nodes, in the shapes of the agents' avatars. Each takes a centre and a
+ * half-width.
+ */
 const BODIES = {
   circle: (x: number, y: number, r: number) => circle(x, y, r),
   square: (x: number, y: number, r: number) => rect(x - r * 0.9, y - r * 0.9, r * 1.8, r * 1.8, r * 0.22),
@@ -99,7 +110,10 @@ function mouth(x: number, y: number, r: number, mood: Mood): Shape {
   }
 }
 
-/** A node as somebody: body, legs, eyes and a mood. `look` moves the pupils, −1 left … 1 right. */
+/**
+ * Draws a node as a cartoon character with a body, legs and a face. `gaze` ranges from -1 (looking
+ * left) to 1 (looking right).
+ */
 export function creature(body: Body, x: number, y: number, r: number, ink: Ink, mood: Mood, look = 0): Shape[] {
   const eye = r * 0.22
   const eyeY = y - r * 0.1
@@ -118,7 +132,7 @@ export function creature(body: Body, x: number, y: number, r: number, ink: Ink, 
   return [legs, trunk, inked(many(circle(left, eyeY, eye), circle(right, eyeY, eye)), PAPER, INK, r * 0.06), pupils, ...brows, mouth(x, y + r * 0.32, r, mood)]
 }
 
-/** A block of the chain seen from its corner. */
+/** Draws a block as an isometric cube. */
 export function block(x: number, y: number, r: number, top: Ink, left: Ink, right: Ink): Shape[] {
   const [w, h] = [r, r * 0.55]
   return [

@@ -1,11 +1,14 @@
-/** Stickers, on a square of 100. `tint` is the colour that a layer gives. A sticker's number is on the chain: never give it to another. */
+/**
+ * The stickers, each drawn in a square of 100 units. `tint` stands for the colour chosen for the
+ * layer. Sticker IDs are stored on the chain, so an ID must never be reused.
+ */
 import { AMBER, circle, ellipse, fill, INK, inked, LEMON, line, many, PAPER, polygon, RED, rect, ROSE } from './shapes'
 import type { Shape } from './shapes'
 
 export interface Sticker {
   readonly id: number
   readonly name: string
-  /** The tint that it has at first. */
+  /** The default tint, as a palette index. */
   readonly colour: number
   readonly shapes: readonly Shape[]
 }

@@ -1,4 +1,7 @@
-/** Ten scenes from the life of a chain, on a square of 1000. A template's number is on the chain: never give it to another. */
+/**
+ * The meme templates: ten blockchain scenes, each drawn in a square of 1000 units. Template IDs are
+ * stored on the chain, so an ID must never be reused.
+ */
 import {
   AMBER,
   block,
@@ -30,13 +33,13 @@ import {
 } from './shapes'
 import type { Shape } from './shapes'
 
-/** Where a line of text wants to be; the hint is what it might say. */
+/** The position and style of a text in a template. `hint` is its placeholder text. */
 export interface Slot {
   readonly x: number
   readonly y: number
   readonly size: number
   readonly colour: number
-  /** TEXT_STYLES of core/memes/recipe.ts. */
+  /** One of `TEXT_STYLES` in core/memes/recipe.ts. */
   readonly style: 'bold' | 'outlined' | 'mono' | 'plate'
   readonly hint: string
 }
@@ -44,7 +47,7 @@ export interface Slot {
 export interface Template {
   readonly id: number
   readonly name: string
-  /** For those who do not see it. */
+  /** A description of the picture for screen readers. */
   readonly scene: string
   readonly slots: readonly Slot[]
   readonly shapes: readonly Shape[]

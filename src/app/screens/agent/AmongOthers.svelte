@@ -4,10 +4,10 @@
   import { blockHref } from '../../routes'
   import Field from '../../components/Field.svelte'
 
-  /** What the agent does about memes, allies and its own influence, and what comes of it. */
+  /** Shows the agent's social activity (memes, alliances and influence) and how effective it is. */
   const { session } = useApp()
   const text = agentText.life
-  /** Lines that are shown of what it did last. */
+  /** The number of recent actions listed, which keeps the card short. */
   const TOLD_SHOWN = 6
 
   const life = $derived(session.live ? (session.node.agent?.social ?? null) : null)

@@ -7,7 +7,9 @@
   import Field from '../../components/Field.svelte'
   import Meter from './Meter.svelte'
 
-  /** What runs on this node now, and how it does. */
+  /**
+   * Shows which agent program this node is running, with its metrics and its script's resource use.
+   */
   let { onstop }: { onstop: () => void } = $props()
   const { session } = useApp()
   const run = $derived(session.live ? session.node.agent : null)

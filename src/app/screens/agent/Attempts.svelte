@@ -6,10 +6,10 @@
   import { blockHref } from '../../routes'
   import Table from '../../components/Table.svelte'
 
-  /** The trace: every turn of this node, and what it made of it, newest first. */
+  /** Lists this node's turns to propose and the outcome of each, newest first. */
   const { session } = useApp()
   const text = agentText.attempts
-  /** Rows before somebody asks for all. */
+  /** The number of rows shown until the user expands the list. */
   const SHOWN = 8
 
   let all = $state(false)

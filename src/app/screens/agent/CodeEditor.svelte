@@ -2,7 +2,10 @@
   import { agentText } from '../../i18n/agent'
   import type { Marked } from '../../state/workbench.svelte'
 
-  /** A text with line numbers, colours and marks once the editor has arrived; a plain field until then, and where it never does. */
+  /**
+   * A code editor with line numbers, syntax highlighting and error markers. It shows a plain text
+   * field while CodeMirror is loading or if loading fails.
+   */
   let {
     value,
     language,
@@ -24,7 +27,10 @@
   } = $props()
   const id = $props.id()
   let field = $state<HTMLTextAreaElement | null>(null)
-  /** Whoever types when the editor arrives goes on typing there. */
+  /**
+   * Loads CodeMirror and records the caret, so that a user who is typing in the plain field can
+   * continue in the editor.
+   */
   const editor = import('./CodeMirror.svelte').then(({ default: CodeMirror }) => {
     const caret = field !== null && document.activeElement === field ? { anchor: field.selectionStart, head: field.selectionEnd } : null
     return { CodeMirror, caret }

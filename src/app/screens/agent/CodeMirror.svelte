@@ -11,7 +11,9 @@
   import type { Marked } from '../../state/workbench.svelte'
 
   /**
-   * The editor proper. It lives in a shadow root: there its style sheets are adopted, which the content security policy allows, while those that it would otherwise write into the page are not.
+   * Wraps CodeMirror in a shadow root. There it uses adopted style sheets, which the content
+   * security policy allows. In the page itself it would insert inline styles, which the policy
+   * blocks.
    */
   let {
     value,
@@ -30,17 +32,20 @@
     label: string
     problems: readonly Marked[]
     readonly?: boolean
-    /** A line to show; a new object for each wish. */
+    /** The line to scroll to. Pass a new object for each request, even if the line is the same. */
     goTo?: { line: number } | null
-    /** Where somebody was typing before the editor was here; null: nobody was. */
+    /**
+     * The selection in the plain text field that this editor replaces, or null if that field had no
+     * focus.
+     */
     caret?: { anchor: number; head: number } | null
-    /** The words for a syntax error in a line. */
+    /** Formats the message for a syntax error on the given line. */
     syntaxText: (line: number) => string
     onchange: (text: string) => void
     onsyntax?: (problems: Marked[]) => void
   } = $props()
 
-  /** Syntax errors that are listed: the first one causes most of the others. */
+  /** The most syntax errors listed. Later errors are usually caused by the first one. */
   const SYNTAX_PROBLEMS = 5
 
   const colours = HighlightStyle.define([
@@ -113,7 +118,8 @@
           ]
         })
       })
-      // What scrolls must be reachable by keyboard, also where axe does not take the editable text inside for it.
+      // A scrollable region must be focusable, and the axe accessibility checker does not count the
+      // editable text inside it.
       view.scrollDOM.tabIndex = 0
       if (language === 'javascript') onsyntax?.(syntaxProblems(view.state))
       if (caret !== null) {
@@ -130,7 +136,8 @@
 
   $effect(() => {
     const text = value
-    // What was typed here comes back as it is; what changed elsewhere replaces the text.
+    // The user's own edits come back through `value` unchanged. Replace the document only if it was
+    // changed elsewhere.
     if (view !== null && view.state.doc.toString() !== text) view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } })
   })
   $effect(() => {

@@ -4,10 +4,13 @@
   import type { Workbench } from '../../state/workbench.svelte'
   import FormField from './FormField.svelte'
 
-  /** Every key of the configuration as a control, in the groups of the file. */
+  /** Shows every configuration key as a form control, grouped by the tables of the TOML file. */
   let { work }: { work: Workbench } = $props()
   const tables = [...new Set(CONFIG_KEYS.map(({ table }) => table))]
-  /** When most keys of a group matter: said once, above them. */
+  /**
+   * Returns when changes to most of these keys take effect, so that the form can state it once per
+   * group.
+   */
   function usualEffect(keys: readonly ConfigKey[]): Effect {
     const count = (effect: Effect) => keys.filter(key => key.effect === effect).length
     return keys.reduce((usual, { effect }) => (count(effect) > count(usual) ? effect : usual), keys[0]!.effect)
@@ -31,7 +34,10 @@
     gap: var(--gap-4) var(--gap-5);
     margin: 0 0 var(--gap-5);
   }
-  /* No `width: 100%`: WebKit keeps the old width when the window narrows, which widens the page. */
+  /*
+   * Do not set `width: 100%`. WebKit would keep the old width when the window narrows, which makes
+   * the page overflow.
+   */
   legend {
     margin-bottom: var(--gap-3);
     font-size: var(--step-1);

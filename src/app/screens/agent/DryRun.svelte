@@ -5,7 +5,7 @@
   import { percent } from '../../logic/format'
   import { blockHref } from '../../routes'
 
-  /** What the script would have decided at past heights. */
+  /** Shows what the agent's script would have decided at past heights. */
   let { rows, ongoto }: { rows: readonly DryRunRow[]; ongoto: (line: number) => void } = $props()
   const column = agentText.dryRunColumn
 </script>

@@ -7,14 +7,18 @@
   import { SHARE, type NumberRule } from '../../logic/typedNumber'
   import PersonalityField from './PersonalityField.svelte'
 
-  /** One key as a control. When it matters is said where that is not as `usual` in its group. What its key refuses stays in the control with the reason, and does not reach the file. */
+  /**
+   * The form control for one configuration key. It shows when a change takes effect if that differs
+   * from `groupEffect`. Invalid input stays in the control with an error message and is not written
+   * to the configuration.
+   */
   let { work, key, usual }: { work: Workbench; key: ConfigKey; usual: Effect } = $props()
   const id = $props.id()
 
   const { kind } = $derived(key)
   const value = $derived(key.get(work.config))
   let error = $state('')
-  /** What was typed and refused; the file's own value otherwise. */
+  /** The text that the user typed if it was rejected, or null to show the configured value. */
   let refused = $state<string | null>(null)
   const shown = $derived(refused ?? textOf(value))
   const described = $derived(`${id}-doc${error === '' ? '' : ` ${id}-error`}`)
@@ -147,7 +151,7 @@
   .check {
     flex-wrap: wrap;
   }
-  /* Behind the unit. */
+  /* Show the error after the unit. */
   .check :global(.error) {
     order: 1;
   }

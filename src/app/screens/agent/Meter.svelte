@@ -1,7 +1,7 @@
 <script lang="ts">
   import Bar from '../../components/Bar.svelte'
 
-  /** How much of something bounded is used. The number beside it says the same. */
+  /** Shows how much of a limited resource is used, as a bar and as text. */
   let { name, milli, value }: { name: string; milli: number; value: string } = $props()
   const used = $derived(Math.max(0, Math.min(1000, milli)))
 </script>

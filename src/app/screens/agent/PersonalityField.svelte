@@ -7,7 +7,10 @@
   import { SHARE } from '../../logic/typedNumber'
   import type { Workbench } from '../../state/workbench.svelte'
 
-  /** One of nine, what the key gives, or weights of one's own. */
+  /**
+   * Lets the user choose one of the nine personality types, the personality derived from the
+   * agent's key, or custom weights.
+   */
   let {
     work,
     key,
@@ -27,7 +30,7 @@
   const CUSTOM = 'custom'
   const WEIGHTS = ['technical', 'social', 'meme', 'extra'] as const
   const value = $derived(key.get(work.config) as Personality | null)
-  /** Weights that do not add up yet are nobody's personality: they wait here. */
+  /** Holds custom weights until they add up to 1 and can be written to the configuration. */
   let unfinished = $state.raw<Personality | null>(null)
   const vector = $derived(unfinished ?? (value?.type === CUSTOM ? value : null))
 

@@ -3,7 +3,10 @@
   import { useApp } from '../../context'
   import { PRACTICES, practiceFigures, type Practice } from '../../logic/practice'
 
-  /** Four habits, how this node stands to each of them now, and where to look. */
+  /**
+   * Shows four tips for running an agent, each with this node's current results and a pointer to
+   * the relevant screen.
+   */
   const { session } = useApp()
   const text = agentText.practice
   const figures = $derived(session.live ? practiceFigures(session.node) : null)

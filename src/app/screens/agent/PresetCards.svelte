@@ -2,7 +2,7 @@
   import { PRESETS, type PresetName } from '../../../agent/config/presets'
   import { agentText } from '../../i18n/agent'
 
-  /** The four example files and one's own, as one choice. */
+  /** Shows the four presets and the custom configuration as a radio group. */
   let { chosen, onchoose }: { chosen: PresetName | null; onchoose: (name: PresetName) => void } = $props()
   const name = $props.id()
   const ICONS: Record<PresetName | 'own', string> = {

@@ -5,7 +5,10 @@
   import measured from './presetFigures.json'
   import Table from '../../components/Table.svelte'
 
-  /** The four examples in one simulated room, measured; `npm run presets -- --write` writes the figures, and a test holds them to the run. */
+  /**
+   * Compares the four presets with metrics measured in one simulated room. `npm run presets --
+   * --write` regenerates the metrics, and a test checks them against the simulation.
+   */
   type Figures = (typeof measured.figures)[number]
   const text = agentText.compare
   const ROWS: readonly (readonly [string, (of: Figures) => string])[] = [

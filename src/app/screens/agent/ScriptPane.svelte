@@ -4,7 +4,10 @@
   import type { Marked, Workbench } from '../../state/workbench.svelte'
   import CodeEditor from './CodeEditor.svelte'
 
-  /** The script, whether it is part of the agent, examples to begin with, and what it may see and answer. */
+  /**
+   * The script tab of the agent editor, with a switch that enables the script, example scripts, the
+   * code editor and an API reference.
+   */
   let {
     work,
     problems,

@@ -5,7 +5,10 @@
   import { unpack } from '../../logic/share'
   import CodeEditor from './CodeEditor.svelte'
 
-  /** What came with a link: shown, never run, until the person takes it. */
+  /**
+   * Previews an agent that was shared by link. Nothing runs until the user opens it in the editor
+   * and starts it.
+   */
   let { packed, ontake, ondiscard }: { packed: string; ontake: (program: AgentProgram) => void; ondiscard: () => void } = $props()
   const text = agentText.shared
   const unpacked = $derived(unpack(packed))

@@ -12,7 +12,7 @@
   import { shortHash } from '../../logic/format'
   import Terms from './Terms.svelte'
 
-  /** Offers and alliances by how they stand, with what can be done about each. */
+  /** Lists offers and alliances grouped by status, with the actions available for each. */
   let { alliances, disputable }: { alliances: AllianceView[]; disputable: DisputableView[] } = $props()
   const { session, announcer } = useApp()
   const text = allianceText.lists
@@ -22,7 +22,10 @@
   let filter = $state<'mine' | 'all'>('mine')
   let failure = $state('')
   let breaking = $state.raw<AllianceView | null>(null)
-  /** Sent, and not yet in a block. */
+  /**
+   * The keys of alliances for which an action was submitted but is not in a block yet. Their
+   * buttons are hidden.
+   */
   let sent = $state.raw<ReadonlySet<string>>(new Set())
 
   const me = $derived(session.view.me?.publicKey)

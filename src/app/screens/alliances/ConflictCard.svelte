@@ -8,7 +8,10 @@
   import { shortHash } from '../../logic/format'
   import { blockHref } from '../../routes'
 
-  /** One conflict: what it is about, who said what, how that is weighed, and what comes of it. */
+  /**
+   * Shows one dispute with its evidence, the weighted opinions and the current or final outcome,
+   * and lets the user give an opinion.
+   */
   let { conflict }: { conflict: ConflictView } = $props()
   const { session, announcer } = useApp()
   const text = conflictText

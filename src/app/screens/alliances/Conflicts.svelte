@@ -6,7 +6,7 @@
   import ConflictCard from './ConflictCard.svelte'
   import EvidenceDialog from './EvidenceDialog.svelte'
 
-  /** What is before the room, what was decided, and what could be brought before it. */
+  /** Lists the open and decided disputes, and the contradictions that could still be disputed. */
   let { conflicts, disputable }: { conflicts: ConflictView[]; disputable: DisputableView[] } = $props()
   const text = conflictText
   let bringing = $state(false)

@@ -6,7 +6,7 @@
   import Mark from '../../components/Mark.svelte'
   import { blockHref } from '../../routes'
 
-  /** The chain's own gossip: events that its rules have drawn from facts. */
+  /** Lists the notable social events (dramas) that the chain records automatically. */
   let { drama }: { drama: DramaView[] } = $props()
   const text = allianceText.drama
 </script>

@@ -4,7 +4,10 @@
   import Dialog from '../../components/Dialog.svelte'
   import Segments from '../../components/Segments.svelte'
 
-  /** Evidence from elsewhere: somebody was sent two transactions, or a signed word that is not true. */
+  /**
+   * A dialog for opening a dispute with evidence obtained outside the chain: two conflicting
+   * transactions, or a false signed statement.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session, announcer } = useApp()
   const text = conflictText

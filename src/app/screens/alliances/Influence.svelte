@@ -6,12 +6,12 @@
   import Table from '../../components/Table.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
 
-  /** What everybody's word weighs, and what it is made of. */
+  /** Shows each agent's influence and how it is calculated. */
   let { influence }: { influence: InfluenceView[] } = $props()
   const { session } = useApp()
   const text = allianceText.influence
 
-  /** A class of thirty fits. */
+  /** The most agents listed, which is enough for a class of thirty. */
   const ROWS_SHOWN = 30
   const me = $derived(session.view.me?.publicKey)
   const nameOf = (key: string) => session.node.names.get(key) ?? '?'
@@ -42,7 +42,10 @@
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
   }
-  /* Not a <meter>: each engine draws that differently, and WebKit ignores the dark theme. */
+  /*
+   * This is not a `<meter>`, because each browser engine draws that differently and WebKit ignores
+   * the dark theme.
+   */
   .bar {
     display: inline-block;
     width: 3.5rem;

@@ -7,13 +7,13 @@
   import NumberInput from '../../components/NumberInput.svelte'
   import { wholeNumber } from '../../logic/typedNumber'
 
-  /** Terms of one's own, and more than one other member. */
+  /** A dialog for proposing an alliance with custom terms or with several other members. */
   let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } = $props()
   const { session, announcer } = useApp()
   const id = $props.id()
   const text = allianceText.propose
   const PURPOSES = Object.entries(text.purposes) as [AlliancePurpose, string][]
-  /** MAX_ALLIANCE_MEMBERS without oneself, and the bounds of the terms. */
+  /** `MAX_ALLIANCE_MEMBERS` minus the agent that makes the offer. */
   const OTHERS_MAX = 7
   const HOUR_MS = 3_600_000
   const MEME_BOOST_MAX = 200
@@ -23,7 +23,7 @@
   const BLOCKS_MAX = 10_000
   const AGENTS_LISTED = 24
 
-  // The dialog is made anew for each suggestion.
+  // The dialog is recreated for each suggestion, so the prop is read only once.
   const begun = untrack(() => suggestion)
   const intervalMs = session.node.status?.room.blockIntervalMs ?? 1000
   let members = $state<string[]>([begun.publicKey])
@@ -35,7 +35,10 @@
   const numbers = $state<Record<'memeBoost' | 'rewardShare' | 'breakPenalty', number | null>>({ memeBoost, rewardShare, breakPenalty })
   let failure = $state('')
   const agents = $derived(session.node.others.slice(0, AGENTS_LISTED))
-  /** Tenths of an hour, and of a per cent. */
+  /**
+   * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
+   * cent.
+   */
   const tenths = (least: number, most: number) => ({ places: 1, least: BigInt(least), most: BigInt(most) })
   const hoursMost = Math.max(1, Math.floor((BLOCKS_MAX * intervalMs * 10) / HOUR_MS))
 

@@ -6,7 +6,7 @@
   import Bar from '../../components/Bar.svelte'
   import Terms from './Terms.svelte'
 
-  /** Somebody who would suit, why, and on which terms. One tap proposes. */
+  /** Shows a suggested ally with the reasons and the suggested terms. One tap sends the offer. */
   let { suggestion, onchange }: { suggestion: AllySuggestion; onchange: () => void } = $props()
   const { session, announcer } = useApp()
   const text = allianceText

@@ -3,7 +3,7 @@
   import { allianceText } from '../../i18n/alliances'
   import { useApp } from '../../context'
 
-  /** What is promised, in words. */
+  /** Describes an alliance's terms in one line of text. */
   let { terms }: { terms: AllianceTermsView } = $props()
   const { session } = useApp()
   const text = allianceText.terms

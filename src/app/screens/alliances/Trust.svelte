@@ -7,12 +7,15 @@
   import Segments from '../../components/Segments.svelte'
   import Table from '../../components/Table.svelte'
 
-  /** Trust as lines between agents on a ring, or as a table that says the same. */
+  /** Shows the trust between agents, either as lines across a ring or as a table. */
   let { trust }: { trust: TrustView[] } = $props()
   const { session } = useApp()
   const text = allianceText.trust
 
-  /** Agents on the ring: more are told in the table, their names would touch. */
+  /**
+   * The most agents on the ring. With more, their names would overlap, so the others appear only in
+   * the table.
+   */
   const RING_AGENTS = 16
   const ROWS_SHOWN = 100
   let shape = $state<'ring' | 'table'>('ring')
@@ -52,7 +55,7 @@
       context.setLineDash(value > 0 ? [] : [6 * ratio, 5 * ratio])
       context.lineWidth = (1 + (5 * Math.abs(value)) / 1000) * ratio
       context.globalAlpha = 0.35 + (0.6 * Math.abs(value)) / 1000
-      // Bent to one's right, so that A → B and B → A are two lines.
+      // Curve each line to one side, so that A → B and B → A do not overlap.
       const [mx, my] = [(a.x + b.x) / 2 + (b.y - a.y) * 0.12, (a.y + b.y) / 2 - (b.x - a.x) * 0.12]
       context.beginPath()
       context.moveTo(a.x * side, a.y * side)

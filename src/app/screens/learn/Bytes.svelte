@@ -4,7 +4,10 @@
   import { shownSpans, type Reading } from '../../logic/spans'
   import Sideways from '../../components/Sideways.svelte'
 
-  /** An encoded value, stretch by stretch. The block of bytes is for the eye; the table beneath says all of it. */
+  /**
+   * Shows an encoded value field by field. The hex dump is a visual aid, and the table below it has
+   * the same information.
+   */
   let { example }: { example: NonNullable<CatalogueEntry['example']> } = $props()
   const text = learnText.catalogue
   const spans = $derived(shownSpans(example.spans))
@@ -24,7 +27,7 @@
 </script>
 
 <p class="muted small">{text.exampleSize(example.size)}</p>
-<!-- Pointing is a shortcut: the table has the same. -->
+<!-- Hovering is only a shortcut, because the table has the same information. -->
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="stack wide" onpointerover={point} onpointerleave={() => (pointed = null)}>
   <code class="block" aria-hidden="true"
@@ -101,7 +104,7 @@
   .bytes {
     min-width: 15rem;
   }
-  /* A phone is too narrow for four columns: one below the other. */
+  /* A phone is too narrow for four columns, so the cells are stacked. */
   @media (max-width: 719px) {
     thead {
       display: none;

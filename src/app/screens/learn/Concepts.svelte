@@ -6,7 +6,10 @@
   import BlockStrip from '../../components/BlockStrip.svelte'
   import Failures from './Failures.svelte'
 
-  /** Agents, roles, the life of a block, security, economics: in words, and in the numbers of what is on the screen. */
+  /**
+   * The Learn screen's chapters on agents, roles, the life of a block, security and economics, with
+   * live numbers from the current room or simulation.
+   */
   const { session } = useApp()
   const view = $derived(session.view)
   const room = $derived(roomNumbers(view))
@@ -22,7 +25,7 @@
 <nav class="chapters" aria-label={learnText.concepts}>
   <ol>
     {#each CHAPTERS as { id, heading } (id)}
-      <!-- Hash routes: a fragment of its own would be another screen. -->
+      <!-- The app uses hash routing, so a fragment link would navigate to another screen. -->
       <li>
         <button class="link" type="button" onclick={() => document.getElementById(`learn-${id}`)?.scrollIntoView()}>{heading}</button>
       </li>

@@ -5,7 +5,10 @@
   import Bytes from './Bytes.svelte'
   import Table from '../../components/Table.svelte'
 
-  /** One kind of message, transaction or record: what it is for, its fields, and a real one in bytes. */
+  /**
+   * Shows one type of message, transaction or record from the catalogue, with its purpose, its
+   * fields and an encoded example.
+   */
   let { entry }: { entry: CatalogueEntry } = $props()
   const text = learnText.catalogue
   const facts = $derived([

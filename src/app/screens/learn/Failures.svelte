@@ -5,7 +5,10 @@
   import { useApp } from '../../context'
   import Table from '../../components/Table.svelte'
 
-  /** Rules that fail, played beside the sound ones in a worker of their own. */
+  /**
+   * Simulates a flawed rule and its sound counterpart in a separate worker, and compares the
+   * results.
+   */
   const { session, announcer } = useApp()
   const text = learnText.failures
   let running = $state<string | null>(null)

@@ -5,7 +5,7 @@
   import catalogue from './catalogue.json'
   import Entry from './Entry.svelte'
 
-  /** Everything that has bytes: a list to search, or one entry of it. */
+  /** Shows the catalogue of all encoded types as a searchable list, or shows one of its entries. */
   let { entry }: { entry: string | null } = $props()
   const text = learnText.catalogue
   const { protocol, entries } = catalogue as Catalogue

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { colourOf, type Shape } from '../../memes/art/shapes'
 
-  /** A template or a sticker as a small picture. */
+  /** Renders a template or a sticker as a small SVG. */
   let { shapes, units, tint = 0 }: { shapes: readonly Shape[]; units: number; tint?: number } = $props()
   const ink = (of: Shape['fill']) => (of === undefined ? 'none' : colourOf(of === 'tint' ? tint : of))
 </script>

@@ -4,7 +4,10 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import type { Hidden } from '../../memes/hidden.svelte'
 
-  /** What is hidden here, to hand on, and what others hide, to take over. For the eye only: no rule of the chain knows of it. */
+  /**
+   * Lets the user export the list of hidden memes or import another user's list. Hiding affects
+   * only what is displayed, and not the chain.
+   */
   let { hidden }: { hidden: Hidden } = $props()
   const { announcer } = useApp()
   const text = memeText.gallery.hideList

@@ -8,14 +8,20 @@
   import type { Studio } from '../../memes/studio.svelte'
   import Drawing from './Drawing.svelte'
 
-  /** The canvas as a list, for keyboard and ear: everything that a hand can do there, keys do here. */
+  /**
+   * Lists the picture's layers for keyboard and screen reader users. Keys can move, resize, rotate,
+   * reorder and remove each layer.
+   */
   let { studio }: { studio: Studio } = $props()
   const { announcer } = useApp()
   const text = memeText.studio
   const rows = $derived(studio.picture.layers.map((layer, index) => ({ layer, index })).reverse())
   const hint = $props.id()
 
-  /** Steps of the arrow keys, units of the canvas; with Shift so many at once. */
+  /**
+   * How far one key press moves or resizes a layer in canvas units, and the factor that Shift
+   * applies.
+   */
   const STEP = 10
   const FAR = 10
 

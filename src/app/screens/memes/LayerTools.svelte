@@ -6,7 +6,7 @@
   import type { Studio } from '../../memes/studio.svelte'
   import PalettePicker from './PalettePicker.svelte'
 
-  /** What can be said about the layer that is selected. */
+  /** Controls for the selected layer's text, style, size, rotation, position and colour. */
   let { studio, layer }: { studio: Studio; layer: MemeLayer } = $props()
   const id = $props.id()
   const text = memeText.studio

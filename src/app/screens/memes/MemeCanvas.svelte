@@ -7,12 +7,21 @@
   import { extentOf, layerAt, paintMeme, paintOver, UNITS } from '../../memes/painter'
   import type { Studio } from '../../memes/studio.svelte'
 
-  /** The canvas under the hand: drag moves, two fingers size and turn, the pen draws. Everything here can be done in the list of layers too. */
+  /**
+   * The studio's interactive canvas. Dragging moves a layer, two fingers resize and rotate it, and
+   * the pen draws strokes. The layer list offers the same layer edits by keyboard.
+   */
   let { studio }: { studio: Studio } = $props()
 
-  /** Device pixels that a canvas is painted with at most: enough for a phone's screen, and quick on a school laptop. */
+  /**
+   * The maximum canvas resolution in device pixels. It is sharp on a phone and still fast on a
+   * school laptop.
+   */
   const PIXELS_MAX = 1080
-  /** Points of the line under the hand: what strokeOf takes in one frame. */
+  /**
+   * The most points recorded for the stroke being drawn, so that `strokeFromPoints` can process
+   * them within one frame.
+   */
   const TRAIL_MAX = 4000
   let width = $state(0)
   const side = $derived(Math.min(PIXELS_MAX, Math.max(1, Math.round(width * (globalThis.devicePixelRatio || 1)))))
@@ -20,7 +29,7 @@
   interface Gesture {
     index: number
     start: MemeLayer
-    /** Where the fingers were when it began, canvas units. */
+    /** The pointer positions at the start of the gesture, in canvas units. */
     fingers: Map<number, [number, number]>
     name: string
   }
@@ -91,7 +100,7 @@
       trail = []
       if (stroke) studio.add(stroke)
     }
-    // The finger that stays goes on from where things are now.
+    // If a finger is still down, start a new gesture from the layer's current position.
     if (fingers.size > 0) begin(studio.selected)
     else gesture = null
   }
@@ -101,7 +110,10 @@
   let fontVersion = $state(0)
   $effect(() => void loadFontFor(text).then(() => fontVersion++))
 
-  /** What lies under the line that is being drawn: painted once, however long the line gets. */
+  /**
+   * Caches the painted meme and the values it depends on, so that drawing a stroke does not repaint
+   * every layer.
+   */
   let under: { canvas: OffscreenCanvas; of: unknown[] } | null = null
 
   function painted(): OffscreenCanvas {
@@ -141,7 +153,7 @@
     paper.restore()
   }
 
-  // Once a frame at most, however fast the hand is.
+  // Repaint at most once per frame, however often pointer events arrive.
   let frame = 0
   $effect(() => {
     void [studio.content, studio.selected, studio.drawing, studio.backdrop, trail, studio.pen, side, fontVersion]

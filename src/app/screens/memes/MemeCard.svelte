@@ -6,7 +6,7 @@
   import MemeImage from './MemeImage.svelte'
   import Reactions from './Reactions.svelte'
 
-  /** One meme of the gallery. */
+  /** Shows one meme in the gallery, with its creator, scores and reactions. */
   let { meme, onhide }: { meme: MemeView; onhide: () => void } = $props()
   const text = memeText.gallery
 </script>

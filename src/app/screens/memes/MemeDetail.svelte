@@ -16,7 +16,7 @@
   import QualityBars from './QualityBars.svelte'
   import Reactions from './Reactions.svelte'
 
-  /** One meme with everything that the chain knows about it. */
+  /** Shows one meme with all the data that the chain stores about it. */
   let { id, hidden }: { id: Hex; hidden: Hidden } = $props()
   const { session, router } = useApp()
   const text = memeText.gallery

@@ -3,7 +3,7 @@
   import { describeMeme } from '../../memes/describe'
   import { thumbnailOf, type PictureUse } from '../../memes/thumbnails'
 
-  /** A meme as a picture that is also words. */
+  /** Renders a meme as an image, with a text description for screen readers. */
   let { id, content, caption = '', use = 'card' }: { id: string; content: MemeContentView; caption?: string; use?: PictureUse } = $props()
 
   function show(canvas: HTMLCanvasElement) {

@@ -4,7 +4,10 @@
   import { openPicture, type PictureFault } from '../../memes/pictureFile'
   import type { Studio } from '../../memes/studio.svelte'
 
-  /** A picture of one's own as the scene. It never leaves this device. */
+  /**
+   * Lets the user choose a picture file as the meme's background. The picture never leaves the
+   * device.
+   */
   let { studio }: { studio: Studio } = $props()
   const text = memeText.picture
   let fault = $state<PictureFault | null>(null)

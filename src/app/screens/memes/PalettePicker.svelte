@@ -3,7 +3,7 @@
   import { contrastOf } from '../../memes/painter'
   import { colourOf } from '../../memes/art/shapes'
 
-  /** Sixteen colours as radio buttons, each with its name. */
+  /** Shows the sixteen palette colours as labelled radio buttons. */
   let { label, value, onpick }: { label: string; value: number; onpick: (colour: number) => void } = $props()
   const name = $props.id()
 </script>

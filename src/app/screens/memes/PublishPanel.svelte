@@ -11,12 +11,18 @@
   import { TAGS_MAX, type Studio } from '../../memes/studio.svelte'
   import QualityBars from './QualityBars.svelte'
 
-  /** What the chain would make of the draft, and the way onto it. */
+  /**
+   * Shows the size, ID and score that the draft would have on the chain, and edits its caption,
+   * tags and audience.
+   */
   let { studio, inspection }: { studio: Studio; inspection: Result<MemeInspection> | null } = $props()
   const { session } = useApp()
   const id = $props.id()
   const text = memeText.publish
-  /** Agents offered as targets; MAX_MEME_TARGETS may be chosen. */
+  /**
+   * How many agents are offered as the audience, and how many can be chosen. The latter must match
+   * `MAX_MEME_TARGETS`.
+   */
   const TARGETS_LISTED = 12
   const TARGETS_MAX = 8
   let tag = $state('')

@@ -3,7 +3,7 @@
   import { memeText } from '../../i18n/memes'
   import Bar from '../../components/Bar.svelte'
 
-  /** Quality and the three parts that it comes from, each with its why. */
+  /** Shows a meme's quality score and its three components, each with an explanation. */
   let { quality }: { quality: MemeQuality } = $props()
   const text = memeText.publish
   const parts = ['creativity', 'relevance', 'virality'] as const

@@ -3,7 +3,10 @@
   import { memeText } from '../../i18n/memes'
   import { useApp } from '../../context'
 
-  /** Four answers, with their counts. One's own is pressed; what one's agent would say has a ring. */
+  /**
+   * The four reaction buttons with their counts. The user's reaction appears pressed, and the one
+   * that the user's agent suggests has a ring.
+   */
   let { meme }: { meme: MemeView } = $props()
   const { session, announcer } = useApp()
   const text = memeText.gallery

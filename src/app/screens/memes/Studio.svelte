@@ -17,23 +17,26 @@
   import PublishPanel from './PublishPanel.svelte'
   import ToolPanel from './ToolPanel.svelte'
 
-  /** Where memes are made. A draft survives a reload; what the chain would make of it is computed by the node while one draws. */
+  /**
+   * The studio in which the user creates and publishes memes. The draft survives a reload, and the
+   * node validates and scores it during editing.
+   */
   let { remixOf }: { remixOf: Hex | null } = $props()
   const { session, announcer } = useApp()
   const studio = new Studio(browserStorage())
   const id = $props.id()
   const text = memeText.studio
 
-  /** The node is asked when the hand has rested so long. */
+  /** The node inspects the draft once the user has made no change for this long. */
   const INSPECT_AFTER_MS = 250
-  /** Side of a saved picture, pixels. */
+  /** The side length of an exported PNG. */
   const EXPORT_SIDE = 1080
 
   let inspection = $state.raw<Result<MemeInspection> | null>(null)
   let asked = 0
   let sending = $state(false)
   let failure = $state('')
-  /** What was sent from here last. */
+  /** The meme that was most recently published from this studio. */
   let sent = $state.raw<{ id: Hex; attached: boolean } | null>(null)
   let sentView = $state.raw<MemeView | null>(null)
 
@@ -233,7 +236,7 @@
     border-radius: var(--radius-small);
     background: var(--accent-soft);
   }
-  /* On a phone the picture stays in sight while its text is typed. */
+  /* On a phone, keep the picture visible while the user types its text. */
   @media (max-width: 719px) {
     .stage {
       display: contents;
@@ -255,7 +258,7 @@
       top: var(--gap-4);
       grid-row: 1 / span 2;
     }
-    /* What has become of it is in sight, too. */
+    /* Limit the canvas size so that the publishing status below it stays visible. */
     .stage > :global(.frame) {
       width: min(100%, max(18rem, 100dvh - 25.5rem));
     }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The end of what is loaded: asks for more whenever it comes into sight. */
+  /** Marks the end of the loaded list and calls `onvisible` when it scrolls near the viewport. */
   let { onsight, text }: { onsight: () => void; text: string } = $props()
 
   function watch(element: HTMLElement) {

@@ -9,7 +9,10 @@
   import OwnPicture from './OwnPicture.svelte'
   import PalettePicker from './PalettePicker.svelte'
 
-  /** What can be put on the canvas: a scene, texts, stickers, lines, a picture of one's own. */
+  /**
+   * The tools that add content to the canvas: a template, text, stickers, freehand strokes or the
+   * user's own picture.
+   */
   let { studio }: { studio: Studio } = $props()
   const id = $props.id()
   const text = memeText.studio
@@ -123,7 +126,7 @@
   }
   .stickers button {
     padding: 6px;
-    /* Dark and light stickers alike stand out from it. */
+    /* Both dark and light stickers are visible on this background. */
     background: light-dark(#dfe0ea, #4a5070);
   }
   .blank {

@@ -4,7 +4,10 @@
   import { useApp } from '../../context'
   import { checksOf } from '../../logic/mining'
 
-  /** Every condition for using a turn, whether it is met, and what helps where it is not. */
+  /**
+   * Lists the conditions for proposing a block, with advice for each one that this node does not
+   * meet.
+   */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
   const checks = $derived(checksOf(mining))

@@ -6,7 +6,10 @@
   import { undeliveredBy } from '../../logic/mining'
   import { blockHref } from '../../routes'
 
-  /** This node's own turns, the newest first, and a hint where its blocks seem to reach nobody. */
+  /**
+   * Lists this node's recent turns, newest first, and suggests causes if its blocks do not seem to
+   * reach other nodes.
+   */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
   const blocks = $derived(session.node.info?.deliveries.announce)

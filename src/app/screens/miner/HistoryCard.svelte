@@ -12,7 +12,10 @@
   import ProofLink from '../../components/ProofLink.svelte'
   import Mark from '../../components/Mark.svelte'
 
-  /** Who won the last heights and from which place in line, what that earned, and how that compares with chance. */
+  /**
+   * Shows who won the recent heights and from which rank, their balances, and how the wins compare
+   * with an equal share.
+   */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
   const view = $derived(session.node)

@@ -5,7 +5,7 @@
   import Agent from '../../components/Agent.svelte'
   import Field from '../../components/Field.svelte'
 
-  /** The line of the next height, and when this node speaks in it. */
+  /** Shows the proposer ranking for the next height and a countdown to this node's turn. */
   let { mining }: { mining: MiningStatus } = $props()
   const { session } = useApp()
   const nameOf = (key: string): string => session.node.names.get(key) ?? key.slice(0, 8)

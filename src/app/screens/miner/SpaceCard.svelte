@@ -4,16 +4,22 @@
   import { useApp } from '../../context'
   import Bar from '../../components/Bar.svelte'
 
-  /** Plots on this device: made, looked after, and what they are worth here. `next`: height of the block that is being made. */
+  /**
+   * Lets the user create, verify and remove this device's plots, and shows what they count for in
+   * this room. `next` is the height of the block currently being decided.
+   */
   let { next }: { next: number } = $props()
   const { session, announcer } = useApp()
-  /** Between two looks, ms: something moves while a plot is made. */
+  /**
+   * How often the plot status is polled. Polling is faster while a plot is being created or
+   * verified.
+   */
   const PAUSE_MS = { busy: 500, quiet: 4000 }
 
   let view = $state<SpaceView | null>(null)
   let chosen = $state<number | null>(null)
   const bytes = $derived(chosen ?? view?.sizes.at(-1) ?? 0)
-  /** The plot whose removal waits for a second tap. */
+  /** The plot whose removal is waiting for confirmation. */
   let asked = $state<string | null>(null)
   const busy = $derived(view?.plots.some(({ state }) => state === 'making' || state === 'checking') ?? false)
 

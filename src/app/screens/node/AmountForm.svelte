@@ -7,7 +7,7 @@
   import { shortHash } from '../../logic/format'
   import { AMOUNT, readNumber } from '../../logic/typedNumber'
 
-  /** An amount and what to do with it; what went wrong, or that it was sent, is said below. */
+  /** A form that submits a transaction for an amount, and then shows an error or a confirmation. */
   let {
     id,
     actions,
@@ -16,11 +16,19 @@
     children
   }: {
     id: string
-    /** Buttons in their order; Enter presses the first. */
+    /** The buttons in display order. Enter triggers the first one that is enabled. */
     actions: readonly { kind: Kind; text: string; disabled?: boolean }[]
-    /** @param amount thousandths above zero @returns what to send, or what is wrong with the rest of the form */
+    /**
+     * Builds the transaction request.
+     * @param amount The amount in thousandths of a unit, or an empty string if the input is
+     *   invalid.
+     * @returns The request, or an error message about the form's other fields.
+     */
     intent: (kind: Kind, amount: string) => TransactionIntent | string
-    /** What was sent, for the confirmation. @param amount as people write it */
+    /**
+     * Describes the submitted transaction for the confirmation message.
+     * @param amount The amount, formatted for display.
+     */
     told: (sent: TransactionIntent, amount: string) => string
     children?: Snippet<[errorId: string]>
   } = $props()

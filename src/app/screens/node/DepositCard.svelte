@@ -4,7 +4,10 @@
   import { amountText } from '../../logic/amount'
   import AmountForm from './AmountForm.svelte'
 
-  /** What this agent stands to lose, and what its vote weighs by, where membership is by deposit. */
+  /**
+   * Shows and changes the agent's deposit in a proof-of-stake room. The deposit sets the agent's
+   * voting weight and is lost if the agent equivocates.
+   */
   const { session } = useApp()
   const me = $derived(session.node.me)
 </script>

@@ -6,7 +6,10 @@
   import { eraseAgent } from '../../state/node/replace'
   import Dialog from '../../components/Dialog.svelte'
 
-  /** Stop, and erase. What cannot be undone asks first and offers to save the key. */
+  /**
+   * Lets the user stop the node, start a new room or erase the agent. Erasing cannot be undone, so
+   * it asks for confirmation and offers to save the key first.
+   */
   const { session, announcer, overlay } = useApp()
   let asking = $state(false)
   const name = $derived(session.node.status?.name ?? '')

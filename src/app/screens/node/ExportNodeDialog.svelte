@@ -5,7 +5,10 @@
   import { saveFile } from '../../saveFile'
   import Dialog from '../../components/Dialog.svelte'
 
-  /** The whole node as a file; the key only when asked for, and then with a warning. */
+  /**
+   * A dialog that exports the whole node as a file. The key is included only on request, after a
+   * warning.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session, announcer } = useApp()
   let withKey = $state(false)

@@ -3,7 +3,7 @@
   import { useApp } from '../../context'
   import Field from '../../components/Field.svelte'
 
-  /** Figures that tell whether the node runs well, each from its own counters. */
+  /** Shows health metrics from the node's own counters. */
   const { session, clock } = useApp()
   const info = $derived(session.node.info)
   const status = $derived(session.node.status)

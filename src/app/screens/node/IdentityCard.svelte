@@ -12,7 +12,9 @@
   import PassphraseDialog from './PassphraseDialog.svelte'
   import ImportKeyDialog from './ImportKeyDialog.svelte'
 
-  /** Who this tab is, and its key as a file. */
+  /**
+   * Shows the identity of this tab's agent, and lets the user export, import or encrypt its key.
+   */
   const { session, announcer } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)

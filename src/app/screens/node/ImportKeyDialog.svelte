@@ -8,11 +8,16 @@
   import Dialog from '../../components/Dialog.svelte'
   import ReplacedKey from './ReplacedKey.svelte'
 
-  /** Replaces the agent of this tab by pasted text or a file; nothing happens before the second, named button. */
+  /**
+   * A dialog that replaces this tab's agent with a key from pasted text or a file. Nothing changes
+   * until the user confirms.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session } = useApp()
 
-  /** A key file has a few hundred characters; anything longer is some other file. */
+  /**
+   * A key file has a few hundred characters, so anything longer than this is another kind of file.
+   */
   const KEY_TEXT_LENGTH = 4096
 
   let text = $state('')
@@ -22,7 +27,8 @@
   async function read(event: Event & { currentTarget: HTMLInputElement }) {
     const [file] = pickedFiles(event.currentTarget)
     if (!file) return
-    // Whatever is refused, the key that was here before it is not the one that is meant now.
+    // Clear the field first, so that a rejected file does not leave an earlier key ready to be
+    // imported.
     text = ''
     const found = file.size > KEY_TEXT_LENGTH ? null : fileText(await file.arrayBuffer())
     error = file.size > KEY_TEXT_LENGTH ? nodeText.importTooLong : found === null ? notUnicode(file.name) : ''

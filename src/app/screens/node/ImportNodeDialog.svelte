@@ -9,11 +9,17 @@
   import Dialog from '../../components/Dialog.svelte'
   import ReplacedKey from './ReplacedKey.svelte'
 
-  /** Takes a node in from a file. Whatever goes wrong, what is here stays. */
+  /**
+   * A dialog that imports a node from an exported file. If the import fails, the current node's
+   * data is unchanged.
+   */
   let { onclose }: { onclose: () => void } = $props()
   const { session, announcer } = useApp()
 
-  /** As much as a node reads; more would not fit into a tab's memory twice. */
+  /**
+   * The largest file that a node imports. Two copies of a larger file would not fit in a tab's
+   * memory.
+   */
   const MAX_FILE_BYTES = 256 * 1024 * 1024
 
   let file = $state.raw<File | null>(null)
@@ -27,7 +33,8 @@
     if (file === null) return
     error = file.size > MAX_FILE_BYTES ? s.importTooLarge(MAX_FILE_BYTES) : ''
     if (error !== '') return
-    // One that was written anew since, or lay on a stick that is gone, is no longer given out.
+    // The browser cannot read a file that was overwritten, or whose drive was removed, after the
+    // user chose it.
     const content = await file.arrayBuffer().catch(() => null)
     if (content === null) {
       error = s.importGone
@@ -38,7 +45,7 @@
     working = false
     if (result.ok) done = result.value
     else error = result.message
-    // A node that had to start again has taken this dialog with it.
+    // Rolling back restarts the node, which closes this dialog, so the error is also announced.
     if (!result.ok && result.code === IMPORT_UNDONE) announcer.answer(s.importUndone(result.message))
   }
   async function go() {

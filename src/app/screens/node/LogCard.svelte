@@ -8,11 +8,14 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import Segments from '../../components/Segments.svelte'
 
-  /** The newest lines of the node's log, by level, and the report to copy. */
+  /**
+   * Shows the newest lines of the node's log, filtered by level, with a button that copies a
+   * diagnostic report.
+   */
   const { session, clock } = useApp()
 
   type Line = Awaited<ReturnType<NodeApi['log']>>[number]
-  /** Lines shown; the report has more. */
+  /** The most log lines shown. The diagnostic report contains more. */
   const LINES_SHOWN = 100
   const REFRESH_MS = 5000
 

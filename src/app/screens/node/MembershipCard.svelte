@@ -5,7 +5,10 @@
   import { shortHash } from '../../logic/format'
   import { voteText } from '../../logic/voteText'
 
-  /** Registered or not, voting or not, and the way out and back in. */
+  /**
+   * Shows whether the agent is registered and voting, and lets the user change its availability,
+   * leave or rejoin.
+   */
   const { session } = useApp()
   const status = $derived(session.node.status)
   const me = $derived(session.node.me)

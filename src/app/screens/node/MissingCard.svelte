@@ -2,7 +2,7 @@
   import { nodeText } from '../../i18n/node'
   import { useApp } from '../../context'
 
-  /** What this browser or origin does not give, what that costs, and the remedy. */
+  /** Lists the features that this browser or origin lacks, each with its effect and a remedy. */
   const { session } = useApp()
   const missing = $derived(session.node.info?.missing ?? [])
 </script>

@@ -4,10 +4,10 @@
   import { useApp } from '../../context'
   import Dialog from '../../components/Dialog.svelte'
 
-  /** Puts the key of this tab's agent under a passphrase, under another one, or back into the open. */
+  /** A dialog that sets, changes or removes the passphrase of the agent's key. */
   let { onclose }: { onclose: () => void } = $props()
   const { session, announcer } = useApp()
-  /** As it was when the dialog opened. */
+  /** Whether the key had a passphrase when the dialog opened. */
   const isLocked = session.tab.key.protection === 'passphrase'
   let current = $state('')
   let next = $state('')

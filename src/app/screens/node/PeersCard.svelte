@@ -9,10 +9,16 @@
   import Sideways from '../../components/Sideways.svelte'
   import ProofLink from '../../components/ProofLink.svelte'
 
-  /** Who is connected, over what, and the wire cutter. */
+  /**
+   * Lists the connected peers with their transports, and lets the user disconnect or reconnect
+   * them.
+   */
   const { session } = useApp()
 
-  /** A relay of a school may know hundreds; the list stays readable, the sum above counts all. */
+  /**
+   * The most peers listed, because a school's relay may know hundreds. The summary still counts all
+   * of them.
+   */
   const PEERS_SHOWN = 100
 
   const peers = $derived(session.node.peers)

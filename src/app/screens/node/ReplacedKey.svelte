@@ -3,7 +3,10 @@
   import { nodeText } from '../../i18n/node'
   import CopyButton from '../../components/CopyButton.svelte'
 
-  /** The key that was here before another took its place: nobody else has it now. */
+  /**
+   * Shows the key that an import replaced, so that the user can save it. This may be its only
+   * remaining copy.
+   */
   let { text, note }: { text: string; note: string } = $props()
 </script>
 

@@ -3,7 +3,7 @@
   import { roleText } from '../../i18n/role'
   import { useApp } from '../../context'
 
-  /** What this tab is to the network, and the way to the other. */
+  /** Shows whether this tab is a full node or a light node, and lets the user switch. */
   const { session } = useApp()
   const light = $derived(session.tab.role === 'light')
 </script>

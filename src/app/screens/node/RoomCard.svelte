@@ -11,7 +11,10 @@
   import CopyButton from '../../components/CopyButton.svelte'
   import Field from '../../components/Field.svelte'
 
-  /** What holds for everybody here: the family, who counts in votes and what an attacker would have to own, and who may change it. */
+  /**
+   * Shows the room's rules: its family, how votes are weighted, which faults it tolerates, and
+   * which authority can change the rules.
+   */
   const { session, overlay } = useApp()
   const status = $derived(session.node.status)
   const room = $derived(status?.room ?? null)

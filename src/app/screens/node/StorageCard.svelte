@@ -9,17 +9,26 @@
   import ImportNodeDialog from './ImportNodeDialog.svelte'
   import Table from '../../components/Table.svelte'
 
-  /** What is kept, how much room there is, what is wrong with it, and what can be done about it. */
+  /**
+   * Shows the node's storage use, warnings and snapshots, and lets the user prune, export or import
+   * its data.
+   */
   const { session, announcer } = useApp()
   const storage = $derived(session.node.storage)
-  /** What the browser said in this page, before the node's next report of it. */
+  /**
+   * Whether the browser has just granted persistent storage. This covers the time until the node's
+   * next report.
+   */
   let granted = $state(false)
   let pruning = $state(false)
   let dialog = $state<'export' | 'import' | null>(null)
   const persisted = $derived(granted || storage?.persisted === true)
-  // Missing on insecure origins; the type says it is always there.
+  // `navigator.storage` is missing on insecure origins, although its type declares it as always
+  // present.
   const canAsk = 'storage' in navigator && 'persist' in navigator.storage
-  /** As in the node: the first snapshot is this far away. */
+  /**
+   * The number of final blocks before the first snapshot. Must match the node's snapshot interval.
+   */
   const SNAPSHOT_EVERY = 64
 
   async function ask() {

@@ -8,9 +8,12 @@
   import { EXTRA_NODES, ExtraNodes, type ExtraNode } from '../../state/node/extraNodes.svelte'
   import Mark from '../../components/Mark.svelte'
 
-  /** Further nodes: in this tab, or in a tab of their own. */
+  /** Lets the user run additional nodes, either in this tab or in new tabs. */
   const { session, announcer } = useApp()
-  /** A plain link: no window.open, so that it works by keyboard, middle click and long press alike. */
+  /**
+   * A plain link is used instead of `window.open`, so that keyboard, middle click and long press
+   * all work.
+   */
   const href = `${location.pathname}${location.search}#/`
   const extras = (session.tab.extras ??= new ExtraNodes(session.backend))
   const nodes = $derived(extras.list)
@@ -21,7 +24,10 @@
     if (options !== null) void extras.add(options)
   }
 
-  /** Its key and its chain are still on the disk: the next one takes its place. */
+  /**
+   * Restarts a failed node. Its key and chain are still stored, so the newly added node reuses
+   * them.
+   */
   async function again(node: ExtraNode) {
     await extras.remove(node)
     add()

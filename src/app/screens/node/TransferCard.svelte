@@ -5,10 +5,12 @@
   import { shortHash } from '../../logic/format'
   import AmountForm from './AmountForm.svelte'
 
-  /** Sends an amount to an agent: a known one by name, any other by public key. */
+  /** Sends an amount to an agent, which the user selects by name or identifies by public key. */
   const { session } = useApp()
 
-  /** Names in the choice; a longer list is no choice, keys can be typed. */
+  /**
+   * The most agents in the drop-down list. Other agents can be reached by typing their public key.
+   */
   const AGENTS_LISTED = 100
   const OTHER = 'other'
 

@@ -3,13 +3,13 @@
   import { useApp } from '../../context'
   import type { Transports } from '../../state/settings.svelte'
 
-  /** Which ways to others this node uses, its relays, and its own addresses. */
+  /** Lets the user switch this node's transports on or off, and shows its relays and addresses. */
   const { session } = useApp()
 
   const KINDS = ['webrtc', 'relay', 'tab'] as const
   const chosen = $derived(session.settings.transports)
   const info = $derived(session.live ? session.node.info : null)
-  /** Different from what the node was started with: a restart is offered. */
+  /** Whether the user has changed a transport, which takes effect only after a restart. */
   let changed = $state(false)
 
   function toggle(kind: keyof Transports, on: boolean) {

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { proofText } from '../../i18n/proof'
 
-  /** Bytes in hex, four by four. A press on one alters it; the button beside does the same for who uses no pointer. */
+  /** Shows bytes as hex in groups of four. If the bytes are alterable, clicking one flips it. */
   let { hex, label, alterable, onflip }: { hex: string; label: string; alterable: boolean; onflip: (byte: number) => void } = $props()
 
-  /** What fits on a phone without scrolling for ever. */
+  /** The most bytes shown, which avoids long scrolling on a phone. */
   const SHOWN = 96
   const bytes = $derived(/^(?:[0-9a-f]{2})+$/.test(hex) ? hex.match(/../g)! : null)
 
@@ -19,7 +19,9 @@
     <span>{label}</span>{#if bytes}<span class="muted">{proofText.bytes(bytes.length)}</span>{/if}
   </p>
   {#if bytes}
-    <!-- Pressing a byte is a shortcut; the same is done by the button above the ladder. -->
+    <!--
+      Clicking a byte is only a shortcut. Keyboard users can use the button above the list of steps.
+    -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
     <code class={['bytes', alterable && 'alterable']} onclick={pressed}
       >{#each bytes.slice(0, SHOWN) as byte, i (i)}<span data-byte={i}>{byte}</span>{/each}{#if bytes.length > SHOWN}<span>…</span>{/if}</code

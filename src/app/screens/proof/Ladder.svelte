@@ -5,7 +5,10 @@
   import { groupsOf } from '../../logic/proofGroups'
   import StepDetail from './StepDetail.svelte'
 
-  /** The way from the value to the beginning: chapters, the present one open, the present step with its bytes. */
+  /**
+   * Lists a proof's steps in groups, from the value to the root of trust. The current group is
+   * expanded, and the current step shows its bytes.
+   */
   let {
     report,
     file,
@@ -16,11 +19,14 @@
 
   const groups = $derived(groupsOf(report.steps))
   const open = $derived(groups.findIndex(({ from, count }) => current >= from && current < from + count))
-  /** Height and hash of the block of each section. */
+  /** Maps each section of the proof to its block's height and hash. */
   const blocks = $derived(
     new Map(report.steps.flatMap(step => (step.kind === 'block' ? [[step.section, `${step.detail} ${shortHash(step.output ?? '', 8)}`] as const] : [])))
   )
-  /** h1, h2 … as a teacher writes them; the pairs of a group follow each other. */
+  /**
+   * Numbers the hashes h1, h2, … by their distance from the leaf. This relies on a group's pair
+   * steps being consecutive.
+   */
   const rung = (number: number) => number - report.steps.slice(0, number).findLastIndex(({ kind }) => kind === 'value')
 </script>
 
@@ -74,7 +80,7 @@
     display: grid;
     gap: 0;
   }
-  /* One rail from the first chapter to the last. */
+  /* A continuous vertical line connects all groups. */
   .chapter {
     position: relative;
     padding-inline-start: 2.75rem;

@@ -5,10 +5,13 @@
   import { isAlterable } from '../../logic/proofGroups'
   import Bytes from './Bytes.svelte'
 
-  /** What one step reads, what it makes of it, and whether that is what the file says. */
+  /** Shows one proof step's inputs and output, and whether the output matches the proof file. */
   let { step, file, onflip }: { step: ProofStep; file: string; onflip: (pointer: string, byte: number) => void } = $props()
 
-  /** The two children first; the third input of a pair is what the file says they make. */
+  /**
+   * A pair step has three inputs: the two child hashes, and the parent hash stated in the proof
+   * file.
+   */
   const stated = $derived(step.kind === 'pair' ? step.inputs[2] : undefined)
   const inputs = $derived(step.kind === 'pair' ? step.inputs.slice(0, 2) : step.inputs)
   const detail = $derived(step.kind === 'link' && step.ok ? (proofText.links[step.detail.split(' ')[0]!] ?? step.detail) : step.detail)

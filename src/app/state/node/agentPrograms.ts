@@ -1,16 +1,22 @@
-/** Which program each agent of this browser runs: a refresh brings it back. Never keys, never consensus; where storage is denied it lasts until the tab closes. */
+/**
+ * Stores the program of each agent in this browser, so that a reload resumes it. It never stores
+ * keys or consensus data. If storage is denied, programs last until the tab closes.
+ */
 import type { AgentProgram } from '../../../agent/config/config'
 import type { Hex } from '../../../bridge/views'
 import { recall, remember } from '../remembered'
 
 const STORAGE_KEY = 'quorumble.agents'
-/** Agents remembered; who ran longest ago is forgotten first. A tab too many runs the default. */
+/**
+ * Maximum number of stored programs. The one that was run least recently is evicted, and its agent
+ * reverts to the default program.
+ */
 const PROGRAMS_KEPT = 16
-/** Characters of one program that are kept: the longest file and script. */
+/** Longest configuration or script that is restored from storage. Any valid one fits. */
 const PROGRAM_LENGTH = 50_000
 
 export interface RememberedProgram extends AgentProgram {
-  /** Addresses that it dials when its node starts. */
+  /** The addresses that the node dials when it starts. */
   peers: string[]
 }
 
@@ -18,7 +24,7 @@ export class AgentPrograms {
   #programs: Map<Hex, RememberedProgram>
   readonly #storage: Storage | null
 
-  /** @param storage `localStorage`, or null where it is denied */
+  /** @param storage `localStorage`, or null if access is denied */
   constructor(storage: Storage | null) {
     this.#storage = storage
     this.#programs = readStored(storage)
@@ -28,14 +34,17 @@ export class AgentPrograms {
     return this.#programs.get(agentId) ?? null
   }
 
-  /** Of the program that was run last, whoever's: which agent a tab will be is not known before it starts. */
+  /**
+   * The peers of the most recently run program of any agent, because a tab does not know its agent
+   * until the node has started.
+   */
   get peers(): readonly string[] {
     return [...this.#programs.values()].at(-1)?.peers ?? []
   }
 
-  /** @param program null: back to the default */
+  /** @param program null to revert to the default program */
   remember(agentId: Hex, program: RememberedProgram | null): void {
-    // Other tabs have remembered theirs meanwhile.
+    // Reload first, because other tabs may have saved their programs in the meantime.
     if (this.#storage !== null) this.#programs = readStored(this.#storage)
     this.#programs.delete(agentId)
     if (program !== null) this.#programs.set(agentId, program)
@@ -44,7 +53,7 @@ export class AgentPrograms {
   }
 }
 
-/** What is not well-formed is left out. */
+/** Loads the stored programs, skipping malformed entries. */
 function readStored(storage: Storage | null): Map<Hex, RememberedProgram> {
   const raw = recall(storage, STORAGE_KEY)
   const entries = (Array.isArray(raw) ? raw : []) as unknown[]

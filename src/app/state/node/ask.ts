@@ -3,20 +3,28 @@ import type { NodeState } from '../nodeState.svelte'
 
 export const NOT_A_NODE: Result<never> = { ok: false, code: 'not-a-node', message: 'This tab is not a node yet. Press “Take part” first.' }
 
-/** What the parts of this tab's node know of it. */
+/**
+ * The interface through which the helpers of this tab's node (key, agent and social watch) call the
+ * node.
+ */
 export interface AskableNode {
   readonly view: NodeState
-  /** The live node's answer; null where there is none, or where it ended before it answered. */
+  /**
+   * Calls the running node. Resolves to null if no node is running or it stops before responding.
+   */
   query<T>(question: (api: NodeApi) => Promise<T>): Promise<T | null>
-  /** The same for a question that can fail: no answer is NOT_A_NODE. */
+  /** Like `query`, for calls that return a `Result`. Resolves to NOT_A_NODE instead of null. */
   ask<T>(question: (api: NodeApi) => Promise<Result<T>>): Promise<Result<T>>
 }
 
-/** Questions to a worker that are under way. One that was ended never answers, so who waits is told. */
+/**
+ * Tracks in-flight requests to a worker. A terminated worker never responds, so its requests must
+ * be cancelled explicitly.
+ */
 export class Questions {
   readonly #waiting = new Set<(ended: null) => void>()
 
-  /** @returns null where `end` comes before the answer */
+  /** @returns the response, or null if `cancelAll` is called first */
   async wait<T>(answer: Promise<T>): Promise<T | null> {
     let tell: (ended: null) => void = () => undefined
     const ended = new Promise<null>(resolve => (tell = resolve))

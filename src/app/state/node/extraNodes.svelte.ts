@@ -1,17 +1,23 @@
-/** Further nodes in this tab, each in a worker of its own with an identity, a disk and an agent of its own: a testnet under one roof. One that dies leaves the others alone. */
+/**
+ * Runs extra nodes in this tab to form a local testnet. Each has its own worker, identity, database
+ * and agent, so a crash of one does not affect the others.
+ */
 import type { AgentProgram } from '../../../agent/config/config'
 import type { NodeApi, Result, StartOptions } from '../../../bridge/api'
 import type { Backend, Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/failure'
 import { NodeState } from '../nodeState.svelte'
 
-/** Further nodes in one tab: each is a worker with some forty megabytes and a signature check of its own. */
+/**
+ * Maximum number of extra nodes per tab. Each worker needs about 40 MB and verifies signatures
+ * separately.
+ */
 export const EXTRA_NODES = 7
 
 export class ExtraNode {
   phase = $state<'starting' | 'live' | 'failed'>('starting')
   failure = $state('')
-  /** What it runs, by name; empty: the default. */
+  /** The name of the program that the node runs, or '' for the default. */
   label = $state('')
   readonly view = new NodeState()
 
@@ -30,7 +36,10 @@ export class ExtraNodes {
     this.#backend = backend
   }
 
-  /** Starts one. Settles when it runs or has failed; it is listed from the beginning. @returns null when there is no room for another */
+  /**
+   * Starts a node and lists it immediately. Resolves once the node is running or has failed.
+   * @returns null if the limit has been reached
+   */
   async add(options: StartOptions): Promise<ExtraNode | null> {
     if (this.list.length >= EXTRA_NODES) return null
     const node = new ExtraNode(++this.#lastId, this.#backend.openNode(null))
@@ -50,7 +59,7 @@ export class ExtraNodes {
     return node
   }
 
-  /** @param label how the page calls the program */
+  /** @param label the program's display name */
   async run(node: ExtraNode, program: AgentProgram, label: string): Promise<Result<{ fromHeight: number }>> {
     const result = await node.connection.api.runAgent(program)
     if (result.ok) node.label = label
@@ -63,7 +72,10 @@ export class ExtraNodes {
     node.connection.close()
   }
 
-  /** It leaves the network as a closing tab does, then its worker ends. Key and chain stay on disk for the next one that takes its place. */
+  /**
+   * Makes the node leave the network, as a closing tab does, and terminates its worker. Its key and
+   * chain stay in storage for the next node that takes its identity slot.
+   */
   async remove(node: ExtraNode): Promise<void> {
     this.list = this.list.filter(other => other !== node)
     if (node.phase === 'live') {

@@ -1,13 +1,22 @@
-/** The key of this tab's node, as far as a page may know of it: how it lies on the device, and the passphrase that was given for it. */
+/**
+ * Holds what the UI may know about the node's key: how it is protected on this device, and the
+ * passphrase that the user entered.
+ */
 import type { KeyProtection, LockedFailure, Result } from '../../../bridge/api'
 import type { AskableNode } from './ask'
 
 export class NodeKey {
-  /** How the live node's key lies on this device; null: not known yet. */
+  /** How the running node's key is protected on this device, or null if not yet known. */
   protection = $state<KeyProtection | null>(null)
-  /** Whose key is under a passphrase that the last start did not have; null: that is not what it failed by. */
+  /**
+   * The agent whose key could not be unlocked at the last start, or null if the start did not fail
+   * for that reason.
+   */
   locked = $state.raw<LockedFailure['agent'] | null>(null)
-  /** Given in this tab, so that a restart need not ask again. Gone with the page, never stored. */
+  /**
+   * The passphrase entered in this tab, so that a restart does not ask again. It is held only in
+   * memory.
+   */
   passphrase: string | null = null
   readonly #node: AskableNode
 
@@ -21,7 +30,10 @@ export class NodeKey {
     if (found.ok) this.protection = found.value
   }
 
-  /** Puts the key under a passphrase, another one, or (null) in the open. @param current the present one; null where there is none */
+  /**
+   * Sets, changes or (if `next` is null) removes the key's passphrase.
+   * @param current the current passphrase, or null if there is none
+   */
   async protect(current: string | null, next: string | null): Promise<Result<KeyProtection>> {
     const result = await this.#node.ask(api => api.changePassphrase(current, next))
     if (result.ok) {

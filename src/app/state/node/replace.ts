@@ -1,11 +1,12 @@
-/** What takes the place of this tab's node: one out of a file, a new agent, a new network. */
+/** Actions that replace this tab's node with an imported node, a new agent or a new network. */
 import { IMPORT_UNDONE, type ImportedNode, type Result } from '../../../bridge/api'
 import { askOnce } from '../../../bridge/client'
 import type { Session } from '../session.svelte'
 
 /**
- * Takes a node in from a file; also in a tab that is none yet, by a worker of its own. What ran in the same network is halted: `resume` goes on. When the disk refuses the new one,
- * the old one goes on by itself.
+ * Imports a node from a file, using a temporary worker if this tab is not a node. A node that is
+ * running in the same network is halted, and `startImportedNode` then starts the imported one. If
+ * storing the import fails, the old node restarts automatically.
  */
 export async function importNode({ tab, backend }: Session, file: Uint8Array, passphrase: string | null): Promise<Result<ImportedNode>> {
   if (!tab.live) return askOnce(backend.openNode(null), api => api.importNode(file, passphrase))
@@ -14,15 +15,18 @@ export async function importNode({ tab, backend }: Session, file: Uint8Array, pa
   return result
 }
 
-/** Be the node that was imported. */
+/** Restarts this tab as the imported node. */
 export async function resume({ tab, settings }: Session, { networkId }: ImportedNode): Promise<void> {
   const relays = tab.server?.networkId === networkId ? tab.server.relays : (settings.room?.relays ?? [])
-  // A tab that was no node has put it into the first free place.
+  // If this tab was not a node, the import went into the first free identity slot.
   settings.change({ room: { networkId, relays }, ...(tab.live ? {} : { place: null }) })
   await tab.restart()
 }
 
-/** Erases identity and chain of this agent, and goes back to the simulation. The person was asked before. */
+/**
+ * Erases this agent's identity and chain and returns to the simulation. The caller must confirm
+ * with the user first.
+ */
 export async function eraseAgent({ tab, settings }: Session): Promise<Result<null>> {
   const result = await tab.ask(api => api.erase())
   if (result.ok) {
@@ -32,7 +36,10 @@ export async function eraseAgent({ tab, settings }: Session): Promise<Result<nul
   return result
 }
 
-/** Founds a new network in place of this origin's own one. The person was asked before. */
+/**
+ * Replaces this origin's browser-only network with a new one. The caller must confirm with the user
+ * first.
+ */
 export async function foundNetwork({ tab, settings }: Session): Promise<Result<null>> {
   const result = await tab.ask(api => api.forgetNetwork())
   if (result.ok) {

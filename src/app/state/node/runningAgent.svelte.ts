@@ -1,11 +1,13 @@
-/** Which agent this tab's node runs: replaced while it runs, and remembered for the next start. */
+/**
+ * Switches the agent program of this tab's running node and stores the choice for the next start.
+ */
 import type { Result } from '../../../bridge/api'
 import type { Status } from '../../../bridge/views'
 import type { AgentPrograms, RememberedProgram } from './agentPrograms'
 import { NOT_A_NODE, type AskableNode } from './ask'
 
 export class RunningAgent {
-  /** Which program each agent of this browser runs; null before the first start. */
+  /** The stored program of each agent in this browser. Null until the first start. */
   programs = $state.raw<AgentPrograms | null>(null)
   readonly #node: AskableNode
 
@@ -13,7 +15,7 @@ export class RunningAgent {
     this.#node = node
   }
 
-  /** @param program null: the default, as if nobody had ever chosen */
+  /** @param program null to run the default program and clear the stored choice */
   async run(program: RememberedProgram | null): Promise<Result<{ fromHeight: number }>> {
     const agentId = this.#node.view.status?.agentId
     if (agentId === undefined) return NOT_A_NODE
@@ -22,7 +24,10 @@ export class RunningAgent {
     return result
   }
 
-  /** What this agent ran before the tab was closed. A light node makes no blocks, so it runs none. */
+  /**
+   * Resumes the program that this agent ran before the tab was closed. A light node proposes no
+   * blocks, so it runs no program.
+   */
   resume({ agentId, role }: Status): void {
     const program = this.programs?.of(agentId) ?? null
     if (program !== null && role !== 'light') void this.#node.ask(api => api.runAgent(program))

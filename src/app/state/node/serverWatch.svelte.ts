@@ -1,24 +1,36 @@
 /**
- * Looks at the server that sent this page while no link leads to it, and once when one does again: it may have another room by now, or a room with rules that this page does not know. A node hears nothing
- * of either: it looks for the others of its own network.
+ * Polls the server that served this page while the node has no connection to it, and once after
+ * each reconnection. The server may now host a different room, or use rules that this build does
+ * not know. The node cannot detect either case, because it only looks for peers of its own network.
  */
 import type { Hex } from '../../../bridge/views'
 import type { Bootstrap } from '../../bootstrap'
 import type { Room } from '../settings.svelte'
 
-/** Between two looks, ms: a person who waits in front of the page learns it soon, and a server that starts is not besieged. */
+/**
+ * Short enough that a waiting user soon sees a change, and long enough not to flood a server that
+ * is starting.
+ */
 const LOOK_MS = 5000
-/** By so much more than the last one a link was made later, or it is the same: its age comes in whole seconds, and a little late. */
+/**
+ * A connection counts as new only if it started more than this long after the previous one.
+ * Connection ages are reported in whole seconds and slightly late.
+ */
 const NEWER_LINK_MS = 3000
 
-/** What is known of the node when the server is looked at. */
+/** The node's state at the time of a poll. */
 interface Present {
   networkId: Hex
-  /** When the link to a server was made, ms; null: there is none, or it is unknown. */
+  /**
+   * When the connection to a server was opened (Unix time in milliseconds), or null if there is
+   * none or it is unknown.
+   */
   linkedAt: number | null
-  /** The newest rules that this page knows; null: not told yet. */
+  /**
+   * The newest rules version that this build knows, or null if the node has not reported it yet.
+   */
   knownRules: number | null
-  /** From the link that it came by. */
+  /** The room from the link that this tab joined through, if any. */
   room: Room | null
 }
 
@@ -31,11 +43,14 @@ export class ServerWatch {
     this.#ask = ask
   }
 
-  /** @param onNewRoom called when the server turns out to have another room */
+  /** @param onNewRoom called when the server turns out to host a different room */
   begin(present: () => Present | null, onNewRoom?: () => void): void {
     this.end()
     let isLooking = false
-    /** Of the last look. The server was asked a moment ago: its first link is no news. */
+    /**
+     * The connection time at the previous poll. It starts at Infinity because the server has just
+     * been queried, so the first connection needs no request.
+     */
     let linkedAt: number | null = Infinity
     const look = async (): Promise<void> => {
       const node = present()
@@ -64,10 +79,13 @@ export class ServerWatch {
 function newsOf({ networkId, knownRules, room }: Present, server: Bootstrap): ServerWatch['news'] {
   if (server.networkId === null) return null
   if (server.networkId === networkId) return server.rules !== null && knownRules !== null && server.rules > knownRules ? 'rules' : null
-  // A room link may lead to somebody else's server, which has nothing to do with this one.
+  // A room link may point to an unrelated server, in which case this server's room is irrelevant.
   const isOfServer = room === null || room.relays.some(relay => server.relays.some(other => placeOf(other) === placeOf(relay)))
   return isOfServer ? 'room' : null
 }
 
-/** `/ip4/…/tcp/…/ws` without whose key answers there: a new network has a new one. */
+/**
+ * Strips the peer id from a relay address, because a server with a new network also has a new peer
+ * id.
+ */
 const placeOf = (relay: string): string => relay.split('/p2p/')[0]!

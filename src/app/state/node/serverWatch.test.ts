@@ -10,7 +10,7 @@ const NODE = { networkId: 'aa', linkedAt: null, knownRules: 4, room: null }
 beforeEach(() => vi.useFakeTimers())
 afterEach(() => vi.useRealTimers())
 
-/** @returns what the page is told after some seconds */
+/** @returns the change that the watch reports after 20 seconds */
 async function told(server: Bootstrap, node = {}): Promise<ServerWatch['news']> {
   const watch = new ServerWatch(async () => server)
   watch.begin(() => ({ ...NODE, ...node }))
@@ -20,7 +20,7 @@ async function told(server: Bootstrap, node = {}): Promise<ServerWatch['news']> 
   return news
 }
 
-describe('a tab that has no link to the server of its room', () => {
+describe('ServerWatch without a connection to the server', () => {
   it.each([
     ['goes on by itself while the server is off', NO_SERVER, {}, null],
     ['waits for a link where nothing has changed', SERVER, {}, null],
@@ -35,7 +35,7 @@ describe('a tab that has no link to the server of its room', () => {
 it.each([
   ['is gone for a while', [null]],
   ['is made anew at once', []]
-])('a tab asks nobody while it has its link, and once more when that one %s', async (_what, between) => {
+])('does not poll while connected, and polls once after the connection %s', async (_what, between) => {
   const ask = vi.fn(async () => ({ ...SERVER, rules: 5 }))
   const watch = new ServerWatch(ask)
   let linkedAt: number | null = 1000

@@ -1,4 +1,7 @@
-/** The slice `social` costs the node work, so it is sent only while a screen shows it. */
+/**
+ * Subscribes to the `social` slice only while a screen shows it, because the slice is expensive for
+ * the node to compute.
+ */
 import { untrack } from 'svelte'
 import type { AskableNode } from './ask'
 
@@ -10,7 +13,10 @@ export class SocialWatch {
     this.#node = node
   }
 
-  /** The view's `social` is kept up to date until the last of those who look has gone. @returns how one goes */
+  /**
+   * Keeps the view's `social` slice up to date until the last subscriber has left.
+   * @returns a function that unsubscribes
+   */
   begin(): () => void {
     if (++this.#watchers === 1) this.#tell()
     return () => {
@@ -18,14 +24,15 @@ export class SocialWatch {
     }
   }
 
-  /** A node that has just started knows of nobody who looks. */
+  /** Renews the subscription on a node that has just started. */
   resume(): void {
     if (this.#watchers > 0) this.#tell()
   }
 
   #tell(): void {
     const on = this.#watchers > 0
-    // Screens call this in effects, which are not to begin anew when the node does: `resume` is there for that.
+    // Screens subscribe from effects, which must not re-run when the node restarts. `resume`
+    // handles restarts.
     untrack(() => void this.#node.query(api => api.watchSocial(on)))
   }
 }

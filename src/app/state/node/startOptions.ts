@@ -1,4 +1,7 @@
-/** How a node of this tab finds its network: from the room that was joined, from what the server told, and from what the person chose. */
+/**
+ * Builds a node's start options from the joined room, the server's bootstrap data and the user's
+ * settings.
+ */
 import type { StartOptions } from '../../../bridge/api'
 import type { Hex } from '../../../bridge/views'
 import type { Bootstrap } from '../../bootstrap'
@@ -6,7 +9,7 @@ import type { Settings } from '../settings.svelte'
 
 type NetworkOptions = Pick<StartOptions, 'networkId' | 'relays' | 'genesis' | 'checkpoint' | 'transports' | 'iceServers' | 'rules'>
 
-/** @param peers relays that the agent's own configuration names */
+/** @param peers the relay addresses in the agent's own configuration */
 export function networkOptions({ room, transports }: Settings, server: Bootstrap, peers: readonly string[]): NetworkOptions {
   return {
     networkId: room?.networkId ?? server.networkId,
@@ -19,13 +22,17 @@ export function networkOptions({ room, transports }: Settings, server: Bootstrap
   }
 }
 
-/** A further node of this tab: in the same network, with an identity of its own. */
+/**
+ * Returns the options for an extra node in this tab, which joins the same network with its own
+ * identity.
+ */
 export function furtherNode(network: NetworkOptions, networkId: Hex, page: StartOptions['page']): StartOptions {
   return {
     ...network,
     networkId,
     checkpoint: null,
-    // The page's one WebRTC broker belongs to the first node; the others reach it as tabs do, and the rest through the relay.
+    // The page's only WebRTC broker belongs to the main node. Extra nodes reach that node over the
+    // tab transport, and other peers through the relay.
     transports: { ...network.transports, webrtc: false },
     name: null,
     role: 'full',

@@ -1,4 +1,7 @@
-/** This tab as a node: its worker is started, asked, and ended here. What else it has are its parts: key, agent, further nodes. */
+/**
+ * Manages this tab's node: starts its worker, forwards requests to it and stops it. Separate
+ * helpers manage the key, the agent program and extra nodes.
+ */
 import type { NodeApi, Result, StartOptions, TransactionIntent } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
 import { messageOf } from '../../../bridge/failure'
@@ -18,7 +21,7 @@ import { SocialWatch } from './socialWatch'
 import { ServerWatch } from './serverWatch.svelte'
 import { furtherNode, networkOptions } from './startOptions'
 
-/** `simulation`: no node runs here, nor is one about to. */
+/** In the `simulation` phase, no node is running or starting. */
 export type Phase = 'simulation' | 'starting' | 'live' | 'failed'
 export type StartStep = 'server' | 'worker' | 'node'
 export interface StartFailure {
@@ -26,16 +29,21 @@ export interface StartFailure {
   message: string
 }
 
-/** What a tab shows while it is no node. */
+/** What the tab shows while it is not a node, which is the simulation. */
 interface Instead {
   open(): Promise<void>
   close(): void
 }
 
-/** Console and screens that may listen to updates at once; more is a leak of the listener's. */
+/**
+ * Maximum number of update listeners from the console and screens. More than this indicates a leak.
+ */
 export const UPDATE_LISTENERS = 32
 
-/** Closing the store and saying goodbye take milliseconds. */
+/**
+ * How long to wait for the worker to stop. Closing the store and sending the goodbye normally take
+ * milliseconds.
+ */
 const STOP_TIMEOUT_MS = 3000
 
 /** Codes of start failures that come from the browser's storage. */
@@ -51,24 +59,35 @@ export class ThisTab implements AskableNode {
   step = $state<StartStep>('server')
   stepSince = $state(0)
   failure = $state.raw<StartFailure | null>(null)
-  /** What the server told at the last start; null before. */
+  /** The server's bootstrap data from the last start, or null before the first start. */
   server = $state.raw<Bootstrap | null>(null)
   view = $state.raw<NodeState>(new NodeState())
-  /** What a person has handed in last, and the node has taken; null: nothing yet. */
+  /**
+   * The last transaction request that the user submitted and the node accepted, or null if there is
+   * none.
+   */
   wish = $state.raw<TransactionIntent | null>(null)
-  /** Further nodes in this tab; null before somebody has opened the screen that starts them, whose code they are. */
+  /** The extra nodes in this tab. Null until a screen that starts them has loaded their code. */
   extras = $state.raw<ExtraNodes | null>(null)
   /** The state of `rejoinAndResubmit`, until the user dismisses it. */
   resubmission = $state.raw<'running' | Result<ResubmissionReport> | null>(null)
   readonly live = $derived(this.phase === 'live')
-  /** Storage has failed the start or is holding it up, which a starting node reports as a warning. */
+  /**
+   * Whether storage has made the start fail or is delaying it. A starting node reports such a delay
+   * as a warning.
+   */
   readonly blockedByStorage = $derived(
     this.phase === 'starting'
       ? this.step === 'node' && this.view.events.at(-1)?.kind === 'warning'
       : this.phase === 'failed' && STORAGE_FAILURES.includes(this.failure?.code ?? '')
   )
   readonly #watch: ServerWatch
-  /** Why this tab is not where its room goes on: other blocks are final there, the address has a new room, or the room has rules that this page does not know. Null: it is. */
+  /**
+   * Why this tab has diverged from its room, or null if it has not:
+   * - `chain`: the room has finalised different blocks.
+   * - `room`: the server now hosts a new room.
+   * - `rules`: the room uses rules that this build does not know.
+   */
   readonly left = $derived.by<'chain' | 'room' | 'rules' | null>(() => {
     const parted = this.live ? (this.view.status?.parted ?? null) : null
     return parted === 'rules' ? parted : (this.#watch.news ?? parted)
@@ -81,11 +100,11 @@ export class ThisTab implements AskableNode {
   readonly #instead: Instead
   #connection: Connection<NodeApi> | null = null
   #rtc: RtcWire | null = null
-  /** A worker for the next start. */
+  /** A worker that was opened ahead of the next start. */
   #spare: Promise<Opened> | null = null
-  /** The name that the last start asked for. */
+  /** The name that the last start requested. */
   #requestedName: string | null = null
-  /** Of several starts only the last one counts. */
+  /** Incremented on every start and stop, so that results from a superseded start are ignored. */
   #run = 0
   #wasSuspended = false
   #isVisible = true
@@ -98,13 +117,17 @@ export class ThisTab implements AskableNode {
     this.#watch = new ServerWatch(() => around.bootstrap())
   }
 
-  /** The live node's commands, or null while this tab is not one. */
+  /** The running node's API, or null while this tab is not a node. */
   get api(): NodeApi | null {
-    // An effect that is being taken down still sees the `live` of before.
+    // Check the connection too, because an effect's teardown still sees the previous value of
+    // `live`.
     return this.live && this.#connection !== null ? this.#connection.api : null
   }
 
-  /** The same of a node that is still starting: most questions come too early for it. */
+  /**
+   * The node's API, available while the node is still starting. Most calls fail until it has
+   * started.
+   */
   get early(): NodeApi | null {
     return this.#connection && this.#connection.api
   }
@@ -118,12 +141,13 @@ export class ThisTab implements AskableNode {
   }
 
   async submit(intent: TransactionIntent): Promise<Result<{ id: string }>> {
-    // The console may pass anything.
+    // A console caller may pass anything, including undefined.
     const isForced = (intent as TransactionIntent | undefined)?.kind === 'reanchor'
     const before = isForced ? await this.query(api => api.status()) : null
     const result = await this.ask(api => api.submit(intent))
     if (result.ok) this.wish = intent
-    // A checkpoint alone does not help while this tab's key is barred from voting.
+    // A recovery checkpoint alone does not help while this tab's key is barred from voting, so
+    // restart the node and let the key vote again.
     if (before !== null && isSilentAuthority(before) && this.live) {
       await this.#end()
       await this.#start(++this.#run, null, { reopenHeights: true })
@@ -131,47 +155,57 @@ export class ThisTab implements AskableNode {
     return result
   }
 
-  /** Drops all traffic with these peers, both ways; an empty list heals. */
+  /** Drops all traffic to and from these peers. An empty list heals the partition. */
   async cut(peerIds: string[]): Promise<void> {
     await this.query(api => api.cut(peerIds))
   }
 
-  /** Every update, as it came. @returns unsubscribe @throws RangeError beyond UPDATE_LISTENERS */
+  /**
+   * Calls `listener` with every update from the node.
+   * @returns a function that unsubscribes
+   * @throws RangeError if there are already MAX_UPDATE_LISTENERS listeners
+   */
   onUpdate(listener: (update: Update) => void): () => void {
     if (this.#listeners.size >= UPDATE_LISTENERS) throw new RangeError(`at most ${UPDATE_LISTENERS} listeners; unsubscribe some`)
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }
 
-  /** What this tab is, or will be: a phone starts light, unless somebody chose otherwise. */
+  /**
+   * The node's current or future role. A phone starts as a light node unless the user has chosen
+   * otherwise.
+   */
   get role(): 'light' | 'full' {
     return this.#around.settings.role ?? (this.#around.small ? 'light' : 'full')
   }
 
-  /** No server and no room: the network is this origin's own. */
+  /**
+   * Whether the network exists only in this browser, because there is no server and no room link.
+   */
   get ownNetwork(): boolean {
     return this.live && this.#around.settings.room === null && this.server !== null && this.server.networkId === null
   }
 
-  /** How a further node of this tab starts. Null while this tab is no node. */
+  /** The start options for an extra node in this tab, or null while this tab is not a node. */
   get furtherOptions(): StartOptions | null {
     const networkId = this.view.status?.networkId
     return networkId === undefined || this.server === null ? null : furtherNode(this.#network(this.server), networkId, this.#around.page)
   }
 
-  /** Somebody is about to take part: the worker loads meanwhile. */
+  /** Preloads the worker when the user is likely to join soon. */
   prepare(): void {
     if (this.phase !== 'simulation' || this.#spare) return
     const spare = (this.#spare = this.#open())
-    // The start tries anew, and says what fails.
+    // Ignore a failure here. The real start opens a new worker and reports any error.
     const forget = () => this.#spare === spare && (this.#spare = null)
     spare.then(({ connection }) => connection.onFailure(forget), forget)
   }
 
   /**
-   * Makes this tab a node.
-   * @param room from a room link; null: the room joined last, else the server's network, else the origin's own
-   * @param name what a new agent asks for; null lets the node choose
+   * Starts a node in this tab.
+   * @param room the room from a link. If null, the node joins the last room, or else the server's
+   *   network, or else this origin's browser-only network.
+   * @param name the name to request for a new agent, or null to let the node choose
    */
   async join(room: Room | null = null, name: string | null = null): Promise<void> {
     if (this.phase === 'starting' || this.live) return
@@ -179,20 +213,26 @@ export class ThisTab implements AskableNode {
     await this.#start(++this.#run, name)
   }
 
-  /** Joins as a new agent in memory. A stored agent stays as it is and returns at the next start. */
+  /**
+   * Joins as a new agent that is held only in memory. A stored agent is left untouched and is used
+   * again at the next start.
+   */
   async joinTemporarily(): Promise<void> {
     if (!this.blockedByStorage) return
     this.#closeWorker()
     await this.#start(++this.#run, this.#requestedName, { temporary: true })
   }
 
-  /** Starts with a key that is under a passphrase. */
+  /** Starts the node with a passphrase-protected key. */
   async unlock(passphrase: string): Promise<void> {
     this.key.passphrase = passphrase
     await this.join()
   }
 
-  /** The passphrase is lost: erases the agent that is locked, key and chain, and starts as a new one. The person was asked before. */
+  /**
+   * Erases the locked agent's key and chain and starts as a new agent, for a user who has lost the
+   * passphrase. The caller must confirm with the user first.
+   */
   async forgetLocked(): Promise<void> {
     const { locked } = this.key
     if (locked === null || this.phase !== 'failed') return
@@ -201,24 +241,26 @@ export class ThisTab implements AskableNode {
     await this.#start(++this.#run, null, { forget: locked.publicKey })
   }
 
-  /** Light or full, from now on; a live node starts anew with the same identity. */
+  /** Switches between light and full node. A running node restarts with the same identity. */
   async changeRole(role: 'light' | 'full'): Promise<void> {
     this.#around.settings.change({ role })
     if (this.live) await this.restart()
   }
 
-  /** Ends the node and starts it anew, with the transports and the key of now. */
+  /** Stops the node and starts it again with the current transports and key. */
   async restart(): Promise<void> {
     await this.#end()
     await this.join()
   }
 
   /**
-   * Back into the room that has gone on without this tab.
-   * @param where `chain`: the same one, whose chain takes the place of this node's; `room`: the new one of this address
+   * Rejoins after this tab has diverged from its room.
+   * @param where `chain` stays in the same room and replaces this node's chain with the room's;
+   *   `room` joins the server's new room
    */
   async rejoin(where: 'chain' | 'room'): Promise<void> {
-    // Whoever goes there by a tap has been told of the old one.
+    // Clear `network` so that no notice about the old room appears. A user who chose to switch has
+    // already seen one.
     if (where === 'room') this.#around.settings.change({ room: null, network: null })
     await this.#end()
     await this.#start(++this.#run, null, { afresh: where === 'chain' })
@@ -233,7 +275,7 @@ export class ThisTab implements AskableNode {
     this.resubmission = history.ok ? await this.ask(api => api.resubmit(history.value)) : history
   }
 
-  /** Ends the node; identity and chain stay on disk. */
+  /** Stops the node. Its identity and chain stay in storage. */
   async stop(): Promise<void> {
     this.key.passphrase = null
     this.key.locked = null
@@ -249,15 +291,16 @@ export class ThisTab implements AskableNode {
     await this.query(api => api.setVisible(visible))
   }
 
-  /** The tab is closing: a signed Leave, so that the others need not wait for us. */
+  /** Sends a signed Leave when the tab closes, so that the other nodes do not wait for this one. */
   async farewell(): Promise<void> {
     this.extras?.farewell()
     await this.api?.leave()
   }
 
   /**
-   * The page enters the back/forward cache. WebKit would freeze the workers in the middle of a
-   * database transaction, which then blocks the next page that opens this agent. So they end now.
+   * Call this when the page enters the back/forward cache. It terminates the workers, because
+   * WebKit would freeze them in the middle of a database transaction and so block the next page
+   * that opens this agent.
    */
   suspend(): void {
     this.#wasSuspended = this.phase === 'starting' || this.live
@@ -268,7 +311,7 @@ export class ThisTab implements AskableNode {
     this.phase = 'simulation'
   }
 
-  /** The page returns from the back/forward cache. */
+  /** Call this when the page returns from the back/forward cache. */
   async resume(): Promise<void> {
     if (this.#wasSuspended) await this.join()
   }
@@ -285,9 +328,9 @@ export class ThisTab implements AskableNode {
     this.#enter('server')
     try {
       const asked = this.#around.bootstrap()
-      // Where the next step fails, nobody waits for it.
+      // Avoid an unhandled rejection if the next step fails before this promise is awaited.
       asked.catch(() => undefined)
-      // The worker loads while the server is asked.
+      // Load the worker while the bootstrap request is in flight.
       const spare = this.#spare
       this.#spare = null
       const opened = await (spare ?? this.#open())
@@ -357,7 +400,8 @@ export class ThisTab implements AskableNode {
   #arrive(status: Status, place: string | null = null): void {
     this.view.status ??= status
     this.phase = 'live'
-    // The moment at which there is something to lose. Where the browser asks the person, it is the one who has just pressed the button.
+    // Request persistent storage now that there is data to lose. If the browser shows a prompt, the
+    // user has just pressed the join button and has the context for it.
     void this.#around.keepData?.().catch(() => false)
     this.#remember(status, place)
     const onNewRoom = () => void this.#followIfNewcomer()
@@ -368,28 +412,32 @@ export class ThisTab implements AskableNode {
     void this.key.look()
   }
 
-  /** A tab that the old room never registered has nothing to lose, so it follows without asking. */
+  /**
+   * Moves to the server's new room without asking if the old room never registered this tab, which
+   * then has nothing to lose.
+   */
   async #followIfNewcomer(): Promise<void> {
-    // The view of a hidden tab may predate its registration.
+    // Query the node, because a hidden tab's view may predate its registration.
     const status = await this.query(api => api.status())
     if (status?.seat.registeredAt === null) await this.rejoin('room')
   }
 
   #remember({ name, networkId }: Status, place: string | null): void {
     const { settings } = this.#around
-    // A node in memory holds no slot, and the tab must still find its stored agent after a reload.
+    // An in-memory node holds no identity slot, and the tab must still find its stored agent after
+    // a reload.
     settings.change({ wasNode: true, name, place: place ?? settings.place })
     if (settings.room !== null || this.server?.networkId !== networkId || settings.network === networkId) return
     settings.change({ network: networkId, earlier: settings.network })
   }
 
-  /** For a look at the server; null where there was none from the beginning. */
+  /** The node's state for `ServerWatch`, or null if there is no server to watch. */
   get #present() {
     const { info, peers, status, updatedAt } = this.view
     const { room } = this.#around.settings
     if (status === null || this.server === null || (this.server.networkId === null && room === null)) return null
     const ages = peers.flatMap(({ sinceS, transport }) => (transport === 'websocket' ? [sinceS] : []))
-    // A hidden tab gets no updates, so its view may show a link that has closed since.
+    // A hidden tab gets no updates, so its view may show a connection that has since closed.
     const linkedAt = ages.length === 0 || !this.#isVisible ? null : updatedAt - 1000 * Math.min(...ages)
     return { networkId: status.networkId, linkedAt, knownRules: info?.knownRules ?? null, room }
   }
@@ -405,7 +453,8 @@ export class ThisTab implements AskableNode {
 
   async #end(): Promise<void> {
     this.#run++
-    // A worker that hangs must not hold the page: after the time is up it is ended where it stands. The store is made for that.
+    // A hung worker must not block the page, so it is terminated after the timeout. The store is
+    // crash-safe.
     const timeUp = new Promise(resolve => setTimeout(resolve, STOP_TIMEOUT_MS))
     try {
       await Promise.race([this.#connection?.api.stop(), timeUp])

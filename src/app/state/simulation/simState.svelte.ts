@@ -1,18 +1,24 @@
-/** The simulation as the page sees it: a node's view through the eyes of one of them, the others' heads, and a virtual clock. */
+/**
+ * Holds the UI's view of the simulation: the full state of one focused node, the heads of the
+ * others and a virtual clock.
+ */
 import type { SimNodeView, SimStart, SimUpdate } from '../../../bridge/api'
 import type { FamilyRules } from '../../../bridge/views'
 import { NodeState } from '../nodeState.svelte'
 
-/** Five nodes, fast enough that a first visitor sees a block within seconds, slow enough to follow a message by eye. */
+/**
+ * Five nodes, fast enough that a new visitor sees a block within seconds and slow enough to follow
+ * a message by eye.
+ */
 export const FIRST_SIMULATION: Omit<SimStart, 'seed' | 'family' | 'mode'> = { nodes: 5, blockIntervalMs: 4000, slotMs: 1200, latencyMs: [90, 320], speed: 1 }
 
-/** What plays for who has never chosen. */
+/** The rules that the simulation uses until the user chooses others. */
 export const FIRST_RULES: FamilyRules = { family: 'midnight', mode: 'lowestHash' }
 
 export class SimState extends NodeState {
   nodes = $state.raw<SimNodeView[]>([])
   playing = $state(true)
-  /** True after "Split 3/2" until "Heal". */
+  /** Whether the user has partitioned the network and not yet healed it. */
   split = $state(false)
   readonly seed: number
   #virtualNow = 0
@@ -39,21 +45,24 @@ export class SimState extends NodeState {
   }
 }
 
-/** The seed of `?seed=7f3` (hex, 32 bit), or a random one. */
+/** Parses the 32-bit hex seed in a query such as `?seed=7f3`, or returns a random seed. */
 export function seedOf(search: string): number {
   const named = new URLSearchParams(search).get('seed') ?? ''
   if (/^[0-9a-f]{1,8}$/i.test(named)) return Number.parseInt(named, 16)
   return crypto.getRandomValues(new Uint32Array(1))[0]!
 }
 
-/** Family and mode of `?family=chaos&mode=rotation`, as a link to a simulation names them; null without one. An empty mode is the family's first. */
+/**
+ * Parses a query such as `?family=chaos&mode=rotation`, or returns null if it names no family. An
+ * empty mode selects the family's first mode.
+ */
 export function rulesOf(search: string): FamilyRules | null {
   const named = new URLSearchParams(search)
   const family = named.get('family')
   return family === null ? null : { family, mode: named.get('mode') ?? '' }
 }
 
-/** The query of a link that shows this very simulation to somebody else. */
+/** Builds the query string of a link that reproduces this simulation. */
 export function simulationQuery(seed: number, { family, mode }: FamilyRules): string {
   return `?${String(new URLSearchParams({ seed: seed.toString(16), family, ...(mode === '' ? {} : { mode }) }))}`
 }

@@ -1,4 +1,7 @@
-/** The simulation that a tab shows while it is no node: opened, played by other rules, disturbed, closed. */
+/**
+ * Controls the simulation that a tab shows while it is not a node: opens and closes it, changes its
+ * rules and injects faults.
+ */
 import type { Failure, SimApi, SimFault } from '../../../bridge/api'
 import type { Connection } from '../../../bridge/client'
 import type { FamilyRules } from '../../../bridge/views'
@@ -8,14 +11,16 @@ import { FIRST_RULES, FIRST_SIMULATION, SimState } from './simState.svelte'
 
 export class Simulation {
   view = $state.raw<SimState>(null!)
-  /** What it is to play; `view` follows once it does. */
+  /** The requested rules. `view` reflects them once the new simulation has started. */
   rules = $state.raw<FamilyRules>(FIRST_RULES)
-  /** Why it does not run, or null. */
+  /** The reason why the simulation is not running, or null. */
   failure = $state<string | null>(null)
 
   readonly #around: Pick<Surroundings, 'backend' | 'settings'>
   #connection: Connection<SimApi> | null = null
-  /** Of several simulations that were started one after another, only the last one shows anything. */
+  /**
+   * Incremented on every start and close, so that updates from a superseded simulation are ignored.
+   */
   #run = 0
 
   constructor({ backend, settings, seed, rules }: Pick<Surroundings, 'backend' | 'settings' | 'seed' | 'rules'>) {
@@ -24,12 +29,12 @@ export class Simulation {
     this.rules = rules ?? settings.simulated ?? FIRST_RULES
   }
 
-  /** The simulator's commands, or null while none is open. */
+  /** The simulator's API, or null while the simulation is closed. */
   get api(): SimApi | null {
     return this.#connection?.api ?? null
   }
 
-  /** Opens it, once. */
+  /** Opens and starts the simulation, unless it is already open. */
   async open(): Promise<void> {
     if (this.#connection) return
     const connection = this.#around.backend.openSim()
@@ -45,14 +50,14 @@ export class Simulation {
     this.view = new SimState(this.view.seed)
   }
 
-  /** Starts anew by other rules, with the same seed, and remembers the choice. */
+  /** Restarts the simulation with new rules and the same seed, and stores the choice. */
   async playBy(rules: FamilyRules): Promise<void> {
     this.rules = rules
     this.#around.settings.change({ simulated: rules })
     if (this.api) await this.#start(this.api)
   }
 
-  /** What was shown stays until the first view of the new simulation is here. */
+  /** The old view stays on screen until the new simulation sends its first update. */
   async #start(api: SimApi): Promise<void> {
     const run = ++this.#run
     const view = new SimState(this.view.seed)
@@ -72,7 +77,10 @@ export class Simulation {
     }
   }
 
-  /** An old link, or a choice that another build remembered, may name a family that is not here: then the first one plays. */
+  /**
+   * Falls back to the default rules if the family is unknown, which can happen with an old link or
+   * a choice stored by another build.
+   */
   async #refused(api: SimApi, failure: Failure): Promise<void> {
     if (failure.code !== 'unknown-family' || this.rules === FIRST_RULES) {
       this.failure = failure.message
@@ -89,7 +97,7 @@ export class Simulation {
     await this.api?.fault(fault)
   }
 
-  /** @param node whose eyes the view is seen through */
+  /** @param node the index of the node whose view to show */
   async focus(node: number): Promise<void> {
     await this.api?.focus(node)
   }
@@ -99,7 +107,7 @@ export class Simulation {
     await this.#goOn(playing)
   }
 
-  /** Stands still while nobody looks. */
+  /** Pauses the simulation while the tab is hidden. */
   async setVisible(visible: boolean): Promise<void> {
     if (this.view.playing) await this.#goOn(visible)
   }

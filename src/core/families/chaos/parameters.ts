@@ -1,4 +1,4 @@
-/** What a network can set about chaos, and the defaults. */
+/** The configurable parameters of the chaos family and their defaults. */
 import { decode, decodeChecked, encode } from '../../codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
@@ -11,29 +11,34 @@ import { MAX_TASTE_SLOTS } from '../../taste/judge'
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)
 
-/** Ten seconds from block to block. */
+/** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 10_000
-/** 2Δ for Δ = 600 ms: how long the next producer waits for the one before it. */
+/** How long a producer waits for the previous rank: 2Δ for a message delay Δ of 600 ms. */
 export const DEFAULT_SLOT_MS = 1200
-/** After half a minute without a decision a proposal is shown as timed out. */
+/** Default time after which the UI shows an undecided proposal as timed out. */
 const DEFAULT_DEADLINE_MS = 30_000
-/** Shorter than a second nobody could see it; after an hour nobody would still be looking. */
+/**
+ * Bounds on the deadline. Users would not notice a shorter one and would not wait for a longer one.
+ */
 const MIN_DEADLINE_MS = 1000
 const MAX_DEADLINE_MS = 3_600_000
 
 /**
- * `deadlineMs`: after this a proposal without a decision is shown as timed out; it decides nothing. `tasteSlots`: the most slots by which a personality may
- * delay its own vote, 0 … 7 (R8); 0 silences all personalities.
+ * The parameters of chaos.
+ * - `deadlineMs`: time after which the UI shows an undecided proposal as timed out. It has no
+ *   effect on consensus.
+ * - `tasteSlots`: maximum number of slots, 0 to 7, by which a personality may delay its own vote
+ *   (R8). With 0, personalities have no effect.
  */
 export const Parameters = new ContainerType({ deadlineMs: U32, tasteSlots: U8 })
 export type ChaosParameters = ValueOf<typeof Parameters>
 
-/** Defaults with some of them replaced, encoded as a configuration holds them. */
+/** Encodes the default parameters, with `changes` applied, for use in a chain configuration. */
 export function encodeParameters(changes: Partial<ChaosParameters> = {}): Uint8Array {
   return encode(Parameters, { deadlineMs: DEFAULT_DEADLINE_MS, tasteSlots: MAX_TASTE_SLOTS, ...changes })
 }
 
-/** @returns `bad-config` with the first reason, or null */
+/** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
   if (!decoded.ok) return fail('bad-config', `parameters of chaos: ${decoded.code}`)
@@ -42,5 +47,5 @@ export function checkParameters(config: ChainConfig): Failure | null {
   return tasteSlots > MAX_TASTE_SLOTS ? fail('bad-config', `taste may delay a vote by ${MAX_TASTE_SLOTS} slots at most`) : null
 }
 
-/** @param config has passed `checkParameters` */
+/** @param config must have passed `checkParameters` */
 export const parametersOf = (config: ChainConfig): ChaosParameters => decodeChecked(Parameters, config.parameters)

@@ -10,7 +10,7 @@ const keys = (count: number) => Array.from({ length: count }, (_, i) => keyOf(i)
 const seedOf = (number: number) => taggedHash('test-seed', u32le(number))
 const hexes = (turns: readonly { publicKey: Uint8Array }[] | null) => (turns ?? []).map(({ publicKey }) => toHex(publicKey))
 
-/** Who comes first at each height, cycle by cycle, as a chain would go on: the rule by itself, without blocks. */
+/** Runs the rotation without blocks and returns the ranking of each height, cycle by cycle. */
 function walk(heights: number, salt: number, membersAt: (height: number) => readonly Uint8Array[]) {
   const firsts: { height: number; cycle: number; publicKey: string; turns: string[] }[] = []
   let cycle: Cycle = { start: 1, seed: seedOf(salt), last: NOBODY_YET }
@@ -29,8 +29,8 @@ function walk(heights: number, salt: number, membersAt: (height: number) => read
   return firsts
 }
 
-describe('the rotation (D-10)', () => {
-  it('is the same whatever order the producers are named in (R1)', () => {
+describe('chaos rotation', () => {
+  it('does not depend on the order in which producers are listed (R1)', () => {
     const seven = keys(7)
     fc.assert(
       fc.property(fc.nat(1000), fc.shuffledSubarray(seven, { minLength: 7 }), fc.nat(6), (salt, shuffled, passed) => {
@@ -41,7 +41,7 @@ describe('the rotation (D-10)', () => {
     )
   })
 
-  it('F-38: in a cycle of n heights each of n producers comes first exactly once, and at each height each has one rank', () => {
+  it('ranks each of n producers first exactly once in a cycle of n heights, and ranks all of them at every height', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.nat(10_000), (count, salt) => {
         const members = keys(count)
@@ -58,7 +58,7 @@ describe('the rotation (D-10)', () => {
     )
   })
 
-  it('with producers who come and go: nobody comes first twice in one cycle, and whoever stays for all of it comes first once', () => {
+  it('never ranks a producer first twice in a cycle while others join and leave, and ranks every permanent producer first once', () => {
     fc.assert(
       fc.property(fc.nat(10_000), fc.array(fc.array(fc.boolean(), { minLength: 9, maxLength: 9 }), { minLength: 60, maxLength: 60 }), (salt, presence) => {
         const pool = keys(9)
@@ -75,7 +75,7 @@ describe('the rotation (D-10)', () => {
     )
   })
 
-  it('is a timetable: within a cycle the second in line is the first of the next height, whoever made the block', () => {
+  it('moves rank 1 to rank 0 at the next height of a cycle', () => {
     const walked = walk(40, 3, () => keys(8))
     for (const [i, turn] of walked.entries()) {
       const next = walked[i + 1]
@@ -85,7 +85,7 @@ describe('the rotation (D-10)', () => {
     }
   })
 
-  it('tickets are compared as unsigned bytes: those with the top bit come last', () => {
+  it('compares tickets as unsigned bytes, so tickets with the top bit set come last', () => {
     const seed = seedOf(5)
     const middle = new Uint8Array(32)
     middle[0] = 0x80
@@ -99,14 +99,17 @@ describe('the rotation (D-10)', () => {
     expect(turnsIn({ start: 1, seed, last }, many), 'nobody is left behind the greatest').toBeNull()
   })
 
-  it('alone, one is always first; nobody to rank is no error', () => {
+  it('starts a new cycle at every height for a single producer, and returns null for no producers', () => {
     expect(walk(5, 1, () => keys(1)).map(({ cycle }) => cycle)).toEqual([0, 1, 2, 3, 4])
     expect(turnsIn({ start: 1, seed: seedOf(1), last: NOBODY_YET }, [])).toBeNull()
   })
 })
 
 describe('fairness over 10,000 heights', () => {
-  /** χ² with 6 and with 41 degrees of freedom exceeds these with probability 0.001. The seeds are fixed, so the test always comes out alike. */
+  /**
+   * χ² with 6 and 41 degrees of freedom exceeds these values with probability 0.001. The seeds are
+   * fixed, so the test is deterministic.
+   */
   const CRITICAL_6 = 22.46
   const CRITICAL_41 = 74.74
   const chi = (counts: readonly number[]) => {
@@ -115,11 +118,12 @@ describe('fairness over 10,000 heights', () => {
   }
   const seven = keys(7).map(toHex)
 
-  it.each([1, 2, 3])('chi-square, chain %i: who begins a cycle, and who comes after whom when somebody is silent', salt => {
+  it.each([1, 2, 3])('passes a chi-square test for the first producer of a cycle and for each producer’s successor (chain %i)', salt => {
     const members = keys(7)
     const first = seven.map(() => 0)
     const after = seven.map(() => seven.map(() => 0))
-    // 1,429 cycles of seven heights; that a cycle is its first line, one place further each time, is shown above.
+    // 1,429 cycles of seven heights. The first ranking of each cycle is enough, because a test
+    // above shows that each later height only rotates it by one.
     for (let cycle = 0; cycle < Math.ceil(10_000 / 7); cycle++) {
       const turns = hexes(turnsIn({ start: 7 * cycle + 1, seed: taggedHash('test-seed', seedOf(salt), u32le(cycle)), last: NOBODY_YET }, members))
       const line = turns.map(key => seven.indexOf(key))
@@ -132,7 +136,7 @@ describe('fairness over 10,000 heights', () => {
     expect(chi(pairs)).toBeLessThan(CRITICAL_41)
   })
 
-  it('the measure would see a bias: an order that is never drawn anew', () => {
+  it('detects the bias of an order that is never reshuffled', () => {
     const stuck = seven.flatMap((_, i) => seven.filter((__, j) => j !== i).map((__, j) => (j === i % 6 ? 1428 : 0)))
     expect(chi(stuck)).toBeGreaterThan(CRITICAL_41)
   })

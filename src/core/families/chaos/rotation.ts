@@ -1,10 +1,14 @@
 /**
- * Who is first when, in turn: the producers stand on a circle, and a pointer goes round it.
+ * The round-robin order of chaos, in which producers sit on a circle and a pointer moves around it.
  *
- * The place of a producer is its ticket H("rotation", seed of the cycle, public key). Rank 0 of a height is the first ticket behind the pointer, the other ranks go on
- * round the circle, and the pointer moves to rank 0's place, whoever made the block. When no ticket is left behind it, the cycle is over and the next one has
- * another seed, hence another order. So whoever is a producer for a whole cycle comes first exactly once in it, however many join or leave in between: a
- * place on the circle does not depend on who else stands there. (Height modulo the number of producers would shift everybody whenever that number changes.)
+ * A producer's position is its ticket, H("rotation", cycle seed, public key). Rank 0 of a height is
+ * the first ticket after the pointer, and the other ranks continue around the circle. After each
+ * block the pointer moves to rank 0's ticket, regardless of who proposed the block. When no ticket
+ * is left after the pointer, a new cycle starts with a new seed and therefore a new order.
+ *
+ * A position does not depend on the other producers, so an agent that is a producer for a whole
+ * cycle ranks first exactly once in it, however many others join or leave. Using the height modulo
+ * the number of producers would shift every producer whenever that number changed.
  */
 import { compareBytes } from '../../bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -15,21 +19,26 @@ import type { RankedProposer } from '../family'
 
 const Bytes32 = new ByteVectorType(32)
 
-/** A round of turns: its first height, its seed, and the ticket that came first last (zeros: none yet). What chaos remembers from block to block. */
+/**
+ * One pass around the circle, which chaos stores from block to block. It holds the cycle's first
+ * height, its seed, and the pointer (`last`): the ticket that ranked first most recently, or zeros
+ * if none has yet.
+ */
 export const Cycle = new ContainerType({ start: new UintNumberType(4), seed: Bytes32, last: Bytes32 })
 export type Cycle = ValueOf<typeof Cycle>
 
-/** Before the first turn of a cycle. */
+/** The value of `Cycle.last` before the first turn of a cycle. */
 export const NOBODY_YET = new Uint8Array(32)
 
-/** A producer's place on the circle of a cycle. */
+/** Returns a producer's position on the circle of a cycle. */
 export function ticketOf(seed: Uint8Array, producer: Uint8Array): Uint8Array {
   return taggedHash('rotation', seed, producer)
 }
 
 /**
+ * Ranks the producers for the next height of a cycle.
  * @param producers public keys, in any order
- * @returns rank 0 first; null when nobody is left whose turn has not come in this cycle
+ * @returns the ranking, best first, or null if no ticket is left after the pointer
  */
 export function turnsIn(cycle: Cycle, producers: readonly Uint8Array[]): RankedProposer[] | null {
   const circle = producers.map(publicKey => ({ publicKey, ticket: ticketOf(cycle.seed, publicKey) })).sort(byTicket)

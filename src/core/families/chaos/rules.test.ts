@@ -38,8 +38,8 @@ function produce(network: TestNetwork, signer: Signer, nonce: number, on: boolea
   return signTransaction(network.networkId, { kind: TX_PRODUCER, sender: signer.publicKey, nonce, fee: 0n, payload }, signer)
 }
 
-describe('the configuration', () => {
-  it('P014, P091, R8: ten seconds, a deadline of 30 s, up to seven slots of taste', () => {
+describe('chaos configuration', () => {
+  it('defaults to a 10 s interval, a 30 s deadline and up to seven slots of taste delay (R8)', () => {
     const config = chaos.defaultConfig(0)
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 1, blockIntervalMs: 10_000, slotMs: 1200 })
@@ -55,11 +55,11 @@ describe('the configuration', () => {
     ['eight slots of taste', { parameters: encodeParameters({ tasteSlots: 8 }) }],
     ['a deadline of half a second', { parameters: encodeParameters({ deadlineMs: 500 }) }],
     ['a deadline of two hours', { parameters: encodeParameters({ deadlineMs: 7_200_000 }) }]
-  ])('refuses %s', (_, change) => {
+  ])('rejects %s', (_, change) => {
     expect(checkConfig({ ...chaos.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('any bytes are parameters in range or refused', () => {
+  it('accepts only parameter bytes that re-encode to themselves', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 12 }), parameters => {
         const config = { ...chaos.defaultConfig(0), parameters }
@@ -69,8 +69,8 @@ describe('the configuration', () => {
   })
 })
 
-describe('whose turn it is, on a chain', () => {
-  it.each([1, 2, 4, 5])('%i producers: each is first once in every cycle, also when blocks come from behind', count => {
+describe('chaos ranking on a chain', () => {
+  it.each([1, 2, 4, 5])('ranks each of %i producers first once per cycle, even when a lower rank proposes the block', count => {
     const network = chaotic(count)
     let parent = network.tree.final
     const firsts: string[] = []
@@ -86,7 +86,7 @@ describe('whose turn it is, on a chain', () => {
     }
   })
 
-  it('what a proposer puts into its block moves no rank of the cycle (R1, F-06)', () => {
+  it('does not let a block’s contents change later rankings (R1)', () => {
     const rankings = Array.from({ length: 8 }, (_, i) => {
       const network = chaotic(4)
       const [a, b] = network.signers
@@ -104,7 +104,7 @@ describe('whose turn it is, on a chain', () => {
     for (const { seen } of rankings) expect(seen).toEqual(rankings[0]!.seen)
   })
 
-  it('a second instance of the rules on a decoded copy of the state ranks alike', () => {
+  it('computes the same ranking from a decoded copy of the state in a new family instance', () => {
     const network = chaotic(5)
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
@@ -115,7 +115,7 @@ describe('whose turn it is, on a chain', () => {
     }
   })
 
-  it('remembers the seed of the cycle while the seed of the chain goes on', () => {
+  it('keeps a cycle’s seed fixed while the chain’s beacon advances', () => {
     const network = chaotic(4)
     const cycleIn = (entry: BlockEntry) => {
       const cycle = decode(Cycle, entry.state!.memory)
@@ -133,8 +133,8 @@ describe('whose turn it is, on a chain', () => {
   })
 })
 
-describe('P106: being a producer is an act on the chain', () => {
-  it('who is registered and has not asked comes after all who have', () => {
+describe('producer registration', () => {
+  it('ranks an agent behind all producers until it registers as a producer', () => {
     const network = chaotic(4)
     const late = signerAt(8)
     network.signers.push(late)
@@ -158,7 +158,7 @@ describe('P106: being a producer is an act on the chain', () => {
     expect(firsts).toContain(hexOf(late))
   })
 
-  it('who gives its place up is not ranked any more, and the others keep their places', () => {
+  it('removes a producer that withdraws and keeps the order of the others', () => {
     const network = chaotic(4)
     let parent = network.tree.final
     const before = rankingOn(network, parent)
@@ -167,7 +167,7 @@ describe('P106: being a producer is an act on the chain', () => {
     expect(rankingOn(network, parent)).toEqual([before[1], before[3], before[0]])
   })
 
-  it('when nobody has asked, everybody alive is ranked and owes nobody a block', () => {
+  it('ranks all live agents and charges no missed turns when there are no producers', () => {
     const network = chaotic(4)
     const everybody = network.signers.map(signer => produce(network, signer, 0, false))
     const parent = extend(network, network.tree.final, { transactions: everybody })
@@ -177,7 +177,7 @@ describe('P106: being a producer is an act on the chain', () => {
     expect(next.state!.agents().map(({ missed }) => missed)).toEqual([0, 0, 0, 0])
   })
 
-  it('a chain that outlived every heartbeat can still wake up', () => {
+  it('still ranks agents after every heartbeat has expired', () => {
     const network = chaotic(3, { heartbeatTtl: 4, epochLength: 4 })
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) parent = extend(network, parent)
@@ -189,7 +189,7 @@ describe('P106: being a producer is an act on the chain', () => {
     [2, 5],
     [3, 9],
     [4, 9]
-  ])('a key that could have been chosen for its place waits: registered at height %i, it has its first turn in the cycle from height %i on', (at, from) => {
+  ])('makes a new key wait for a fresh cycle seed: registered at height %i, it is ranked from height %i', (at, from) => {
     const network = chaotic(4)
     const late = signerAt(9)
     network.signers.push(late)
@@ -205,8 +205,8 @@ describe('P106: being a producer is an act on the chain', () => {
   })
 })
 
-describe('when a producer speaks', () => {
-  it('D-10, P094: rank r at its slot, and votes for it not before; the next producer follows a silent one', () => {
+describe('chaos slot timing', () => {
+  it('schedules the proposal and the votes for rank r at the start of slot r', () => {
     const network = chaotic(4)
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -220,7 +220,7 @@ describe('when a producer speaks', () => {
     }
   })
 
-  it('P014: never sooner than one interval after the parent, and on the common grid', () => {
+  it('rejects a timestamp that is too early or off the grid, a wrong rank and a non-empty claim', () => {
     const network = chaotic(2)
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -233,7 +233,7 @@ describe('when a producer speaks', () => {
     expect(family.checkTurn(final.state!, { ...header, claim: Uint8Array.of(1) })).toMatchObject({ code: 'bad-claim' })
   })
 
-  it('turns that passed unused are counted and paid for, at most seven a block; a block of one’s own starts the count anew', () => {
+  it('counts and penalises up to seven missed turns per block, and resets the count when the agent proposes', () => {
     const network = chaotic(9)
     const { final } = network.tree
     const ranking = rankingOn(network, final)
@@ -250,8 +250,8 @@ describe('when a producer speaks', () => {
   })
 })
 
-describe('PROTOCOL §8: chaos takes over a running chain', () => {
-  it('begins its first cycle with the epoch, and goes on like a chain that always was', () => {
+describe('switching a running chain to chaos', () => {
+  it('starts the first cycle at the epoch boundary and then rotates normally', () => {
     const authority = signerAt(0)
     const network = createNetwork(4, { authority: authority.publicKey, heartbeatTtl: 1000, epochLength: 4, lookahead: 1 })
     const payload = encode(ConfigurePayload, { epoch: 2, config: CONFIG, approvals: [] })

@@ -1,8 +1,10 @@
 /**
- * Chaos: registered producers take turns, and every validator has a personality.
+ * The chaos family, in which registered producers take turns and every validator has a personality.
  *
- * The turns are a rotation (rotation.ts) and decide who may make which block. The personalities (core/taste) decide about nothing: they may delay their owner's own vote by a
- * few slots, and say why in a signed opinion that is counted and shown (R8). The seed lets personalities approve what is invalid and reject for ever.
+ * A rotation (rotation.ts) determines who may propose each block. Personalities do not affect
+ * validity or ranks. A personality may only delay its validator's own vote by a few slots and give
+ * its reasons in a signed opinion, which is counted and displayed (R8). The original design let
+ * personalities approve invalid blocks and reject valid ones indefinitely.
  */
 import { decodeChecked, encode } from '../../codec'
 import type { AgentRecord, ChainConfig, Genesis } from '../../schema'
@@ -13,22 +15,28 @@ import { checkGridTimestamp, firstPeriod } from '../grid'
 import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
 import { Cycle, NOBODY_YET, turnsIn } from './rotation'
 
-/** The family's number in a configuration. */
+/** The number that identifies this family in a chain configuration. */
 const FAMILY_CHAOS = 1
 
 const MODES = ['rotation'] as const
 
-/** Turns that one block may count as missed: as many as taste can delay (R8). */
+/**
+ * Maximum number of turns that one block can record as missed. It equals the longest taste delay
+ * (R8).
+ */
 const MAX_MISSED_TURNS = 7
 
-/** A cycle that begins with the block after this state. Its seed is the rank seed of its first height, seed(h − 2). */
+/**
+ * Returns a new cycle that starts with the block after this state. Its seed is the rank seed of its
+ * first height, seed(h − 2).
+ */
 function cycleAfter({ chain }: Pick<WorldState, 'chain'>): Cycle {
   return { start: chain.height + 1, seed: chain.previousSeed, last: NOBODY_YET }
 }
 
 const remembered = (parent: WorldState): Cycle => decodeChecked(Cycle, parent.memory)
 
-/** The cycle in force for the block after a state, and the turns that are left in it, rank 0 first. */
+/** The cycle that applies to the block after a state, and that block's ranking, best first. */
 interface Rotation {
   cycle: Cycle
   turns: readonly RankedProposer[]
@@ -37,14 +45,20 @@ interface Rotation {
 function create(config: ChainConfig, genesis: Genesis): Family {
   const { deadlineMs, tasteSlots } = parametersOf(config)
 
-  /** Who has asked for a place; everybody who is alive when nobody has, so that a room without producers does not stand still. */
+  /**
+   * The eligible agents that registered as producers. If there are none, all eligible agents count,
+   * so that the room does not halt.
+   */
   const producers = perParent(parent => {
     const eligible = eligibleAgents(parent, genesis.heartbeatTtl)
     const asked = eligible.filter(({ producer }) => producer === 1)
     return asked.length > 0 ? asked : eligible
   })
 
-  /** Who has a turn in this cycle: a key younger than the cycle's seed could have been chosen for its place, so its turn comes in the next one. */
+  /**
+   * Returns the producers that have a turn in this cycle. A key newer than the cycle's seed could
+   * have been chosen for its position, so it waits for the next cycle.
+   */
   function membersOf({ start }: Cycle, parent: WorldState): readonly AgentRecord[] {
     const settled = producers(parent).filter(({ registeredAt }) => registeredAt === 0 || registeredAt + SETTLING_BLOCKS <= start)
     return settled.length > 0 ? settled : producers(parent)
@@ -63,7 +77,10 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   })
   const lineFor = perParent(parent => lineOn(parent, rotation(parent).turns))
 
-  /** Whoever has no turn in the cycle gives way to all that taste may delay: a dislike alone never hands a block to somebody who has not asked for it. */
+  /**
+   * Returns when a rank's slot starts. Last-resort ranks also wait out the longest taste delay, so
+   * that taste alone never hands a block to an agent outside the rotation.
+   */
   const slotOf = (parent: WorldState, rank: number, clock: RoundClock): number =>
     slotAfterStart(rank < rotation(parent).turns.length ? rank : rank + tasteSlots, clock)
 
@@ -84,7 +101,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     dueAt: parent => firstPeriod(genesis.time, config.blockIntervalMs, parent),
     proposalTime: (parent, turn, _self, clock) => slotOf(parent, turn.rank, clock),
     voteTime: (parent, header, clock) => slotOf(parent, header.rank, clock),
-    // Whoever never asked for a place owes nobody a block.
+    // Only registered producers are charged for a missed turn.
     missed: (parent, header) =>
       rotation(parent)
         .turns.slice(0, Math.min(header.rank, MAX_MISSED_TURNS))

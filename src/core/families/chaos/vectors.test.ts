@@ -7,7 +7,10 @@ import { tagged, u32 } from '../../../../scripts/lib/plainHash'
 import { chaosVectors } from './testing/vectors'
 
 const FILE = new URL('../../../../vectors/chaos.json', import.meta.url)
-/** `UPDATE_VECTORS=1 npx vitest run` on this file writes the vectors anew: a deliberate change of the protocol. */
+/**
+ * To regenerate the vectors, run `UPDATE_VECTORS=1 npx vitest run` on this file. Do so only for a
+ * deliberate protocol change.
+ */
 const fresh = `${JSON.stringify(chaosVectors(), null, 2)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 
@@ -73,12 +76,12 @@ const cycleIn = (memory: string) => ({ start: Buffer.from(memory, 'hex').readUIn
 const NOBODY = '0'.repeat(64)
 
 describe('golden vectors of chaos', () => {
-  it('the file holds what this code makes, byte for byte', () => {
+  it('matches the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
     expect(`${JSON.stringify(chaosVectors(), null, 2)}\n`).toBe(fresh)
   })
 
-  it('the seed chain holds outputs of random functions and no content of a block (F-06)', () => {
+  it('derives the beacon from VRF outputs and not from block contents', () => {
     for (const { genesis, networkId, genesisSeed, blocks } of chains) {
       expect(tagged('genesis', genesis)).toBe(networkId)
       expect(tagged('seed', networkId)).toBe(genesisSeed)
@@ -93,7 +96,7 @@ describe('golden vectors of chaos', () => {
     }
   })
 
-  it('tickets are H("rotation", seed of the cycle, public key); the ranking goes round the circle from behind the pointer (R1, D-10)', () => {
+  it('computes tickets as H("rotation", cycle seed, public key) and ranks them in circular order after the pointer (R1)', () => {
     for (const { blocks } of chains) {
       for (const { height, memoryBefore, memoryAfter, rankSeed, ranking, proposer, rank } of blocks) {
         const before = cycleIn(memoryBefore)
@@ -114,7 +117,7 @@ describe('golden vectors of chaos', () => {
     }
   })
 
-  it('who was passed over is named in order; tickets with the top bit occur, and so do turns of a newcomer and the absence of who left', () => {
+  it('lists missed turns in rank order, and covers top-bit tickets, a newcomer and a departure', () => {
     const { blocks, agents } = vectors.chain
     for (const { missed, ranking, rank } of blocks) expect(missed).toEqual(ranking.slice(0, rank).map(({ publicKey }) => publicKey))
     expect(blocks.some(({ ranking }) => ranking.some(({ ticket }) => ticket >= '8') && ranking[0]!.ticket < '8')).toBe(true)
@@ -126,7 +129,7 @@ describe('golden vectors of chaos', () => {
     ).toEqual([1, 2, 3])
   })
 
-  it('each who is a producer for a whole cycle comes first once in it', () => {
+  it('ranks every agent that is a producer for a whole cycle first exactly once in it', () => {
     const byCycle = new Map<number, BlockVector[]>()
     for (const block of vectors.chain.blocks) {
       const { start } = cycleIn(block.memoryAfter)
@@ -143,7 +146,10 @@ describe('golden vectors of chaos', () => {
   })
 })
 
-/** D-01 once more, row by row: weights of T, S, M and X, threshold, chaos. */
+/**
+ * An independent copy of the personality table. Each row holds the technical, social, meme and
+ * extra weights, the approval threshold and the range of random noise.
+ */
 const TABLE: Record<string, [number, number, number, number, number, number]> = {
   lawful: [700, 200, 100, 0, 600, 0],
   neutral: [400, 400, 200, 0, 500, 30],
@@ -157,7 +163,7 @@ const TABLE: Record<string, [number, number, number, number, number, number]> = 
 }
 const limited = (value: number) => Math.min(1000, Math.max(0, value))
 
-/** The decision written out in one piece. */
+/** An independent implementation of the score that a personality gives a block. */
 function scoreOf({ type, facts, judge, block }: Judged): number {
   const [wT, wS, wM, wX, threshold, chaos] = TABLE[type]!
   if (facts.own) return Math.max(0, scoreOf({ ...({ type, judge, block } as Judged), facts: { ...facts, own: false } }))
@@ -189,8 +195,8 @@ function scoreOf({ type, facts, judge, block }: Judged): number {
   return score
 }
 
-describe('golden judgements (D-01)', () => {
-  it('score, verdict and delay of all nine types in six situations, recomputed', () => {
+describe('golden vectors of personality scores', () => {
+  it('matches the recomputed score, verdict and delay of all nine personalities in six situations', () => {
     expect(vectors.judgements).toHaveLength(54)
     for (const judged of vectors.judgements) {
       const about = `${judged.type} on ${judged.block.slice(0, 8)}`
@@ -202,13 +208,14 @@ describe('golden judgements (D-01)', () => {
     expect(new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size, 'many different delays').toBeGreaterThanOrEqual(4)
   })
 
-  it('the opinion on the wire is kind 6, and Node itself verifies its signature', () => {
+  it('encodes an opinion as message kind 6 with a signature that Node’s crypto module verifies', () => {
     const { networkId, signedBytes, message, signature } = vectors.opinion
     const tag = Buffer.from('quorumble/opinion/1').toString('hex')
     expect(signedBytes.startsWith(tag + networkId)).toBe(true)
     const body = signedBytes.slice(tag.length + networkId.length)
     expect(message.slice(0, 2)).toBe('06')
-    // height, hash, agent, verdict, score, offset of the reasons, and then the signature: zeros where it is signed.
+    // The fixed part holds height, hash, agent, verdict, score and the offset of the reasons. The
+    // signature follows, and is all zeros in the signed bytes.
     const fixed = 2 * (4 + 32 + 32 + 1 + 2 + 4)
     expect(body.slice(fixed, fixed + 128)).toBe('0'.repeat(128))
     expect(message.slice(2)).toBe(body.slice(0, fixed) + signature + body.slice(fixed + 128))

@@ -10,8 +10,8 @@ const seedAt = (i: number) => taggedHash('seed', u32le(i))
 const weighted = (...weights: number[]) => weights.map((weight, i) => ({ publicKey: keys[i]!, weight }))
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-describe('the lottery (M002, D-21)', () => {
-  it('M002: whoever asks, and in whatever order the candidates are named, the leader is the same', () => {
+describe('midnight leader lottery', () => {
+  it('draws the same leader for any order of the candidates', () => {
     fc.assert(
       fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 8 }), fc.nat(), (seed, weights, turn) => {
         const candidates = weighted(...weights)
@@ -21,7 +21,7 @@ describe('the lottery (M002, D-21)', () => {
     )
   })
 
-  it('is what a line of weights and a pointer say, for every split of the line', () => {
+  it('matches a reference that indexes a list in which each candidate is repeated by its weight', () => {
     fc.assert(
       fc.property(bytes32, fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 }), (seed, weights) => {
         const line = weights.flatMap((weight, i) => Array<number>(weight).fill(i))
@@ -31,12 +31,12 @@ describe('the lottery (M002, D-21)', () => {
     )
   })
 
-  it('one candidate always leads; nobody to draw from is no error (F-09)', () => {
+  it('always draws a sole candidate, and returns null for no candidates', () => {
     for (let i = 0; i < 50; i++) expect(drawLeader(seedAt(i), weighted(1))).toBe(keys[0])
     expect(drawLeader(seedAt(0), [])).toBeNull()
   })
 
-  it('the lowest draws point at the first key, the highest, with the top bit, at the last', () => {
+  it('maps the lowest draws to the first key and the highest draws to the last key', () => {
     let low = 0
     let high = 0
     for (let i = 0; i < 4000; i++) {
@@ -47,11 +47,11 @@ describe('the lottery (M002, D-21)', () => {
     expect(low > 0 && high > 0).toBe(true)
   })
 
-  it('another domain than the tickets: knowing who has the lowest ticket says nothing about the leader', () => {
+  it('uses a different hash domain from the tickets, so tickets reveal nothing about the leader', () => {
     expect(leaderDraw(seedAt(1))).not.toEqual(taggedHash('rank', seedAt(1)))
   })
 
-  it('what is remembered of it is two keys', () => {
+  it('stores only two public keys in the state', () => {
     expect(encode(LeaderMemory, { next: keys[0]!, afterNext: NO_LEADER })).toHaveLength(64)
   })
 })

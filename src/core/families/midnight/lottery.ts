@@ -1,10 +1,13 @@
 /**
- * The lottery of the modes with a leader. One draw, weighted, exact: no modulo and no floating point, so that each candidate's chance is its
- * share of the weight up to W/2²⁵⁶.
+ * The weighted leader lottery of the midnight modes that have a leader. It uses neither modulo nor
+ * floating point, so a candidate's probability equals its share of the total weight W to within
+ * W/2²⁵⁶.
  *
- * Walking along a list of weights has a weak point: whoever knows the draw and may still change the list chooses the winner, by registering a key that sorts
- * into the right place, by waking a sleeping one, or by a deposit. Therefore the list is older than the draw. When block h is executed, its seed is drawn over the
- * candidates of the state *before* h, and the winner is remembered as the leader of h + 2 (`LeaderMemory`).
+ * An attacker who knows the draw and can still change the candidate list could choose the winner,
+ * for example by registering a key that sorts into the right position, reactivating an agent or
+ * making a deposit. The list is therefore fixed before the draw is known. When block h is executed,
+ * its beacon selects from the candidates of the state *before* h, and the winner is stored as the
+ * leader of h + 2 (`LeaderMemory`).
  */
 import { compareBytes } from '../../bytes'
 import { taggedHash } from '../../crypto/hash'
@@ -13,10 +16,13 @@ import type { ValueOf } from '../../ssz'
 
 const Bytes32 = new ByteVectorType(32)
 
-/** Bits of a draw: those of SHA-256. */
+/** Bits in a draw, which is a SHA-256 hash. */
 const DRAW_BITS = 256n
 
-/** Leaders of the next height and the one after it: public keys, or zeros when there was nobody to draw from. */
+/**
+ * The public keys of the leaders of the next two heights. A key is all zeros if there were no
+ * candidates.
+ */
 export const LeaderMemory = new ContainerType({ next: Bytes32, afterNext: Bytes32 })
 export type LeaderMemory = ValueOf<typeof LeaderMemory>
 
@@ -28,14 +34,15 @@ export interface LotteryCandidate {
   weight: number
 }
 
-/** The drawn number as bytes: H("leader", rankSeed), read as a big-endian integer below 2²⁵⁶. */
+/** Returns the draw H("leader", rankSeed), which is read as a big-endian integer below 2²⁵⁶. */
 export function leaderDraw(rankSeed: Uint8Array): Uint8Array {
   return taggedHash('leader', rankSeed)
 }
 
 /**
- * Candidates lie side by side in ascending order of their keys, each as long as its weight; the draw, scaled to the whole length, points at one.
- * @returns the public key, or null when there is nobody
+ * Draws a leader. The candidates are laid out in ascending key order, each covering an interval as
+ * long as its weight, and the draw is scaled to the total weight to select one interval.
+ * @returns the leader's public key, or null if there are no candidates
  */
 export function drawLeader(rankSeed: Uint8Array, candidates: readonly LotteryCandidate[]): Uint8Array | null {
   const total = candidates.reduce((sum, { weight }) => sum + weight, 0)

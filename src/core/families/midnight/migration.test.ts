@@ -21,7 +21,9 @@ const EPOCH_LENGTH = 3
 const configOf = (mode: number): ChainConfig => playgroundConfig(midnight.defaultConfig(mode))
 const hexes = (ranked: readonly { publicKey: Uint8Array }[]) => ranked.map(({ publicKey }) => toHex(publicKey))
 
-/** The founder's order to change, which the genesis gives it the right to. */
+/**
+ * Builds a transaction that schedules a mode change, signed by the founder who is the authority.
+ */
 function configure(network: TestNetwork, nonce: number, epoch: number, mode: number): Transaction {
   const [authority] = network.signers
   const payload = encode(ConfigurePayload, { epoch, config: configOf(mode), approvals: [] })
@@ -29,8 +31,9 @@ function configure(network: TestNetwork, nonce: number, epoch: number, mode: num
 }
 
 /**
- * The seed's migration: leader only, until epoch 3; everybody creates and the leader is chosen afterwards, until epoch 7; then the leader's paths are off.
- * Orders are given in blocks 2 and 11.
+ * The migration from the original design. Only the leader proposes until epoch 3. Then all agents
+ * propose and the leader's block is preferred until epoch 7. After that there is no leader. Blocks
+ * 2 and 11 schedule the changes.
  */
 const PHASES = [
   { mode: MODE.leader, from: 1 },
@@ -55,7 +58,7 @@ function migrate(): { network: TestNetwork; chain: BlockEntry[] } {
     const transactions: Transaction[] = []
     if (height === 2) transactions.push(configure(network, 0, epochOf(PHASES[1]!.from, EPOCH_LENGTH), MODE.vrf))
     if (height === 11) transactions.push(configure(network, 1, epochOf(PHASES[2]!.from, EPOCH_LENGTH), MODE.lowestHash))
-    // Life goes on: one transfer at every third height.
+    // Add ordinary traffic: one transfer at every third height.
     if (height % 3 === 1) transactions.push(compose.transfer(network.networkId, b!, Math.floor(height / 3), c!.publicKey, BigInt(height), 2n))
     const made = makeBlock(network, parent, { rank: height % 4 === 0 ? 1 : 0, transactions })
     expect(made.transactions).toHaveLength(transactions.length)
@@ -66,12 +69,12 @@ function migrate(): { network: TestNetwork; chain: BlockEntry[] } {
   return { network, chain }
 }
 
-describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §8)", () => {
+describe('migration between midnight modes on a running chain', () => {
   const { network, chain } = migrate()
   const stateAfter = (height: number) => chain[height]!.state!
   const familyFor = (height: number) => network.rules.familyOf(stateAfter(height - 1))
 
-  it('M053: the mode of every block is that of its phase, and changes at exactly the first height of the epoch', () => {
+  it('switches mode exactly at the first height of the scheduled epoch', () => {
     for (let height = 1; height <= HEIGHTS; height++) {
       expect(familyFor(height).config.mode, `block ${height}`).toBe(phaseAt(height))
       expect(stateAfter(height - 1).config, `block ${height}`).toEqual(configOf(phaseAt(height)))
@@ -79,7 +82,7 @@ describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §
     expect(PHASES.map(({ from }) => (from - 1) % EPOCH_LENGTH)).toEqual([0, 0, 0])
   })
 
-  it('M052: in phase 1 the leader speaks alone at the start; in phase 2 all create at once and the same lottery chooses afterwards', () => {
+  it('staggers proposals by slot in the leader phase and starts them together in later phases', () => {
     const waits = (height: number) => {
       const parent = chain[height - 1]!
       const clock = clockOn(parent)
@@ -90,7 +93,7 @@ describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §
     for (let height = 1; height <= HEIGHTS; height++) expect(waits(height)).toEqual(phaseAt(height) === MODE.leader ? [0, 1200, 2400, 3600] : [0, 0, 0, 0])
   })
 
-  it('M053: ranks have a leader in front until the boundary and are the order of tickets from it on', () => {
+  it('ranks the leader first until the last phase, and by ticket alone afterwards', () => {
     let moved = 0
     for (let height = 1; height <= HEIGHTS; height++) {
       const parent = stateAfter(height - 1)
@@ -109,10 +112,10 @@ describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §
     expect(moved, 'the leader is not by chance the first by ticket').toBeGreaterThan(5)
   })
 
-  it('M052: old and new rules stand side by side: a block that fits the other phase is refused on either side of the boundary', () => {
+  it('rejects the first block of a phase if its parent state still has the old configuration', () => {
     const families = familiesOf(network.genesis)
     for (const { from } of PHASES.slice(1)) {
-      // The same parent under the old configuration: the last block of the old phase, as it would read without the change.
+      // Rebuild the state after the old phase's last block as it would be without the change.
       const parent = chain[from - 1]!
       const edit = parent.state!.edit()
       const old = stateAfter(from - 2)
@@ -128,7 +131,7 @@ describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §
     }
   })
 
-  it('no state is lost: records, nonces, supply and the seed chain go on, and a node that only has the state goes on from either side', () => {
+  it('preserves records, nonces, supply and the beacon, and lets a node continue from the state alone at each boundary', () => {
     const supply = (state: WorldState) => state.agents().reduce((sum, { balance, deposit }) => sum + balance + deposit, state.treasury)
     for (let height = 1; height <= HEIGHTS; height++) {
       const [before, after] = [stateAfter(height - 1), stateAfter(height)]
@@ -150,14 +153,14 @@ describe("the seed's migration on a running chain (M052, M053, M054, PROTOCOL §
     }
   })
 
-  it('a phase begins with a memory of its own', () => {
+  it('resets the family’s memory at the start of each phase', () => {
     for (const { from } of PHASES) {
       const state = stateAfter(from - 1)
       expect(state.memory).toEqual(familyFor(from).initialMemory(state))
     }
   })
 
-  it("M054: afterwards nothing is left of the leader: no memory, nobody's turn is missed", () => {
+  it('stores no leader and records no missed turns in the last phase', () => {
     const [leaderPhase, , last] = PHASES
     const ranksOne = (mode: number) => chain.slice(1).filter(({ header }) => phaseAt(header.height) === mode && header.rank === 1)
     for (let height = 0; height <= HEIGHTS; height++) expect(stateAfter(height).memory.length, `after ${height}`).toBe(height + 1 >= last!.from ? 0 : 64)

@@ -1,4 +1,4 @@
-/** What a network can set about midnight, and the defaults. */
+/** The configurable parameters of the midnight family and their defaults. */
 import { decode, encode } from '../../codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
@@ -11,35 +11,44 @@ const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)
 const U32 = new UintNumberType(4)
 
-/** Block reward to the proposer alone: one payout a block, for rooms in which a list of recipients would cost too much. */
+/**
+ * Reward scheme that pays the whole block reward to the proposer. One payout per block suits rooms
+ * in which paying a list of recipients would cost too much.
+ */
 export const REWARDS_TO_PROPOSER = 0
-/** The reward pool, shared by tier. */
+/** Reward scheme that shares a reward pool among the members by deposit tier. */
 export const REWARDS_BY_TIER = 1
 
-/** Milliseconds of one UTC day; POSIX time has no leap seconds, so midnight is every multiple of it. */
+/** Length of a UTC day. POSIX time has no leap seconds, so every multiple of this is a midnight. */
 export const DAY_MS = 86_400_000
 
-/** Ten seconds from midnight to midnight unless told. */
+/** Default time between blocks. */
 export const DEFAULT_PERIOD_MS = 10_000
-/** 2Δ for Δ = 600 ms: what one rank waits for the one before it. */
+/** How long a rank waits for the previous rank: 2Δ for a message delay Δ of 600 ms. */
 export const DEFAULT_SLOT_MS = 1200
-/** One tenth of the reward pool stays in the treasury. */
+/** Default share of the reward pool that stays in the treasury. */
 const DEFAULT_TREASURY_PERMILLE = 100
-/** Half of the fees; the other half goes to the treasury. */
+/** Default share of the fees that the proposer receives. The remainder goes to the treasury. */
 const DEFAULT_FEE_PERMILLE = 500
-/** The factor before ln(1 + n/50), milli-units: 2,000 whole units. */
+/** Default scale of the reward pool, scale · ln(1 + n/50), in milli-units (2,000 whole units). */
 export const DEFAULT_REWARD_SCALE = 2_000_000
-/** After a minute without a decision a proposal is shown as timed out. */
+/** Default time after which the UI shows an undecided proposal as timed out. */
 const DEFAULT_VOTE_LIMIT_MS = 60_000
-/** Nobody could see a shorter limit. */
+/** Users would not notice a shorter vote limit. */
 const MIN_VOTE_LIMIT_MS = 1000
-/** Even a daily round has failed for people after an hour. */
+/** Users regard even a daily round as failed after an hour. */
 const MAX_VOTE_LIMIT_MS = 3_600_000
 
 /**
- * `rewards`: REWARDS_TO_PROPOSER or REWARDS_BY_TIER; the next three belong to the latter. `treasuryPermille`: thousandths of the pool that stay in the treasury.
- * `feeToProposerPermille`: thousandths of the fees that the proposer gets. `rewardScale`: milli-units before the logarithm. `daily`: 1 for blocks at
- * 00:00 UTC, with an interval of one day. `voteLimitMs`: after this a round without a decision is shown as failed; it decides nothing.
+ * The parameters of midnight.
+ * - `rewards`: REWARDS_TO_PROPOSER or REWARDS_BY_TIER. The next three apply only to
+ *   REWARDS_BY_TIER.
+ * - `treasuryPermille`: share of the pool that stays in the treasury.
+ * - `feeToProposerPermille`: share of the fees that the proposer receives.
+ * - `rewardScale`: scale of the reward pool, in milli-units.
+ * - `daily`: 1 for blocks at 00:00 UTC, which requires a block interval of one day.
+ * - `voteLimitMs`: time after which the UI shows an undecided round as failed. It has no effect on
+ *   consensus.
  */
 export const MidnightParameters = new ContainerType({
   rewards: U8,
@@ -51,7 +60,6 @@ export const MidnightParameters = new ContainerType({
 })
 export type MidnightParameters = ValueOf<typeof MidnightParameters>
 
-/** What a room has that sets nothing. */
 export const defaultParameters: MidnightParameters = {
   rewards: REWARDS_BY_TIER,
   treasuryPermille: DEFAULT_TREASURY_PERMILLE,
@@ -61,17 +69,20 @@ export const defaultParameters: MidnightParameters = {
   voteLimitMs: DEFAULT_VOTE_LIMIT_MS
 }
 
-/** Defaults with some of them replaced, encoded as a configuration holds them. */
+/** Encodes the default parameters, with `changes` applied, for use in a chain configuration. */
 export function encodeParameters(changes: Partial<MidnightParameters> = {}): Uint8Array {
   return encode(MidnightParameters, { ...defaultParameters, ...changes })
 }
 
-/** @returns `too-large`, `malformed` or `not-canonical` for bytes that are no parameters; ranges are `checkParameters`' business */
+/**
+ * Decodes the parameters without checking their ranges, which `checkParameters` does.
+ * @returns `too-large`, `malformed` or `not-canonical` if the bytes are not a valid encoding
+ */
 export function decodeParameters(bytes: Uint8Array): Result<MidnightParameters> {
   return decode(MidnightParameters, bytes, MAX_PARAMETER_BYTES)
 }
 
-/** @returns `bad-config` with the first reason, or null */
+/** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decodeParameters(config.parameters)
   if (!decoded.ok) return fail('bad-config', `parameters of midnight: ${decoded.code}`)

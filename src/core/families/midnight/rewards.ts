@@ -1,8 +1,10 @@
 /**
- * What a block pays. A pool that grows with the logarithm of the number of masternodes: one tenth stays in the treasury, the rest is shared by the weight of
- * each one's tier. Who proposed matters for half of the fees and for nothing else.
+ * Computes midnight's block rewards. The reward pool grows with the logarithm of the number of
+ * masternodes (the agents that may propose). By default a tenth stays in the treasury and the
+ * remainder is shared by tier weight. The proposer's only advantage is its share of the fees.
  *
- * All amounts are integers of milli-units and every division rounds down; what rounding leaves stays in the treasury, so nothing is made or lost (S6).
+ * All amounts are integer milli-units and every division rounds down. Remainders stay in the
+ * treasury, so the supply never changes (S6).
  */
 import { compareBytes } from '../../bytes'
 import type { AgentRecord } from '../../schema'
@@ -10,16 +12,22 @@ import { tierOf } from '../../state/stake'
 import type { Payout } from '../family'
 import type { MidnightParameters } from './parameters'
 
-/** Recipients in one block, the longest registered first: the size of a validator set. Each costs one write into the state. */
+/**
+ * Maximum recipients per block, because each costs one state write. It equals the largest validator
+ * set. The longest-registered agents take priority.
+ */
 export const MAX_REWARD_RECIPIENTS = 128
 
-/** n at which the pool reaches rewardScale · ln 2. */
+/** Number of masternodes at which the pool reaches rewardScale · ln 2. */
 const POOL_DOUBLING = 50n
 
-/** Fixed point: this many binary digits behind the point. */
+/** Fractional bits of the fixed-point numbers used here. */
 const FRACTION_BITS = 64n
 
-/** 2 · artanh(z) for z = numerator/denominator ≤ 1/3, by its series z + z³/3 + z⁵/5 + … until a term is below the last digit. */
+/**
+ * Returns 2 · artanh(z) in fixed point, for z = numerator/denominator ≤ 1/3. Sums the series z +
+ * z³/3 + z⁵/5 + … until a term rounds to zero.
+ */
 function doubleArtanh(numerator: bigint, denominator: bigint): bigint {
   const z = (numerator << FRACTION_BITS) / denominator
   const square = (z * z) >> FRACTION_BITS
@@ -34,8 +42,10 @@ function doubleArtanh(numerator: bigint, denominator: bigint): bigint {
 const LN_2 = doubleArtanh(1n, 3n)
 
 /**
- * The natural logarithm of numerator/denominator ≥ 1, times 2⁶⁴, rounded down with an error below 2⁻⁵⁵: halve until the number lies in [1, 2), then ln x = 2 · artanh((x − 1)
- * / (x + 1)). Integers only: engines may disagree about the last digit of Math.log.
+ * Returns ln(numerator/denominator) · 2⁶⁴ for a ratio of at least 1, rounded down with an error
+ * below 2⁻⁵⁵. Halves the ratio x until it is in [1, 2), then applies ln x = 2 · artanh((x − 1) / (x
+ * + 1)). It uses only integers, because JavaScript engines may disagree on the last digit of
+ * Math.log.
  */
 function ln(numerator: bigint, denominator: bigint): bigint {
   let halves = 0n
@@ -48,23 +58,24 @@ function ln(numerator: bigint, denominator: bigint): bigint {
 }
 
 /**
- * scale · ln(1 + n/50), rounded down.
- * @param masternodes n
- * @param scale milli-units
- * @returns milli-units
+ * Returns the reward pool in milli-units: scale · ln(1 + masternodes/50), rounded down.
+ * @param scale in milli-units
  */
 export function rewardPool(masternodes: number, scale: number): bigint {
   return (BigInt(scale) * ln(POOL_DOUBLING + BigInt(masternodes), POOL_DOUBLING)) >> FRACTION_BITS
 }
 
-/** Who shares in the pool, by ascending public key. */
+/** The recipients of the reward pool, sorted by public key. */
 export interface RewardList {
-  /** All masternodes, also those beyond the list. */
+  /** Total number of masternodes, including those that did not fit into `recipients`. */
   masternodes: number
   recipients: readonly { publicKey: Uint8Array; weight: bigint }[]
 }
 
-/** @param masternodes in any order */
+/**
+ * Selects and weights the recipients of the reward pool.
+ * @param masternodes in any order
+ */
 export function rewardList(masternodes: readonly AgentRecord[]): RewardList {
   const seniors =
     masternodes.length <= MAX_REWARD_RECIPIENTS
@@ -74,14 +85,14 @@ export function rewardList(masternodes: readonly AgentRecord[]): RewardList {
   return { masternodes: masternodes.length, recipients: recipients.sort((a, b) => compareBytes(a.publicKey, b.publicKey)) }
 }
 
-/** A pool cut up: `treasury` + all shares = `pool`. */
+/** A divided reward pool. `treasury` plus all `shares` equals `pool`. */
 export interface RewardSplit {
   pool: bigint
   treasury: bigint
   shares: readonly Payout[]
 }
 
-/** @param available what the treasury holds: no pool is larger */
+/** @param available the treasury's balance, which caps the pool */
 export function splitPool(list: RewardList, parameters: MidnightParameters, available: bigint): RewardSplit {
   const full = rewardPool(list.masternodes, parameters.rewardScale)
   const pool = full < available ? full : available
@@ -91,7 +102,7 @@ export function splitPool(list: RewardList, parameters: MidnightParameters, avai
   return { pool, treasury: shares.reduce((left, { amount }) => left - amount, pool), shares }
 }
 
-/** The shares, then the proposer's part of the fees. Nothing is paid out that is zero. */
+/** Returns the pool shares followed by the proposer's share of the fees, omitting zero amounts. */
 export function payByTier(list: RewardList, parameters: MidnightParameters, proposer: Uint8Array, fees: bigint, treasury: bigint): readonly Payout[] {
   const { shares } = splitPool(list, parameters, treasury)
   const fee = { to: proposer, amount: (fees * BigInt(parameters.feeToProposerPermille)) / 1000n }

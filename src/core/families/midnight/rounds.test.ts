@@ -21,7 +21,10 @@ const INTERVAL = 2000
 const SLOT = 1200
 const DELAY = 50
 
-/** Nobody lies in these rooms, so numbers and signatures need not be proofs; real ones would take most of the time. */
+/**
+ * These rooms have no Byzantine nodes, so VRF proofs and signatures can be fakes. Real ones would
+ * dominate the run time.
+ */
 const proofFor = (publicKey: Uint8Array, alpha: Uint8Array) => concat(taggedHash('test-vrf', publicKey, alpha), new Uint8Array(48))
 const HONEST_VRF: VrfScheme = {
   prover: () => () => new Uint8Array(80),
@@ -31,29 +34,35 @@ const HONEST_VRF: VrfScheme = {
 
 type Message = { block: BlockEntry } | { vote: Vote }
 
-/** A validator, its view of the tree, and what it did. Its disk answers at once. */
+/**
+ * A validator with its own block tree and a record of its actions. Its storage writes complete
+ * immediately.
+ */
 interface Seat {
   number: number
   tree: BlockTree
   rounds: RankedRounds
-  /** Blocks it made, with the time of day. */
+  /** The blocks it proposed, each with the time of the proposal. */
   made: { block: BlockEntry; at: number }[]
-  /** When a height was notarised, and became final, here. */
+  /** The time at which each height was notarised on this validator. */
   notarisedAt: Map<number, number>
   finals: BlockEntry[]
-  /** Came before what they build on. */
+  /** Messages that arrived before the block or validator set they depend on. */
   waiting: Message[]
 }
 
 interface RoomOptions {
   size: number
   mode: number
-  /** Milliseconds on the way; Infinity: never. */
+  /** Returns a message's delay in milliseconds, or Infinity to drop the message. */
   delay?: (from: number, to: number, now: number) => number
   voteLimitMs?: number
 }
 
-/** Real rounds over a message queue in virtual time: no loss, no liars, any delays. */
+/**
+ * Runs the real consensus rounds over a message queue in virtual time, with honest validators and
+ * arbitrary delays.
+ */
 class Room {
   readonly network: TestNetwork
   readonly seats: Seat[]
@@ -99,7 +108,7 @@ class Room {
     }
   }
 
-  /** @returns whether the message is dealt with */
+  /** @returns false if the message must be retried later */
   #hear(seat: Seat, message: Message): boolean {
     if ('vote' in message) return seat.rounds.addVote(message.vote)?.code !== 'unknown-set'
     const { block } = message
@@ -135,7 +144,10 @@ class Room {
     }
   }
 
-  /** One chain on all of these seats, up to the shortest; its blocks. */
+  /**
+   * Asserts that the validators finalised the same chain, and returns the prefix that all of them
+   * have.
+   */
   agreed(seats = this.seats): BlockEntry[] {
     const shortest = Math.min(...seats.map(({ finals }) => finals.length))
     for (const { finals } of seats) {
@@ -145,12 +157,12 @@ class Room {
     return seats[0]!.finals.slice(0, shortest)
   }
 
-  /** The seat whose block this is. */
+  /** Returns the index of the validator that proposed this block. */
   makerOf(block: BlockEntry): number {
     return this.network.signers.findIndex(({ publicKey }) => toHex(publicKey) === toHex(block.header.proposer))
   }
 
-  /** The seat with rank 0 for the child of a final block. */
+  /** Returns the index of the validator with rank 0 at `height`, whose parent must be final. */
   firstFor(height: number, seat: Seat): number {
     const parent = seat.finals[height - 2] ?? null
     const state = parent === null ? this.network.tree.final.state! : parent.state!
@@ -159,22 +171,22 @@ class Room {
   }
 }
 
-/** Nothing comes from or goes to these. */
+/** Returns a delay function that drops all messages to and from the given validators. */
 const without =
   (...dead: number[]) =>
   (from: number, to: number) =>
     dead.includes(from) || dead.includes(to) ? Infinity : DELAY
-/** Between 10 and 400 ms, different for every message and the same in every run. */
+/** A delay between 10 and 400 ms that varies per message but is the same in every run. */
 const scattered = (from: number, to: number, now: number) => 10 + (taggedHash('test-key', u32le(from), u32le(to), u32le(now - TEST_TIME))[0]! * 390) / 255
 
-describe('every mode, every small room', () => {
+describe('midnight rounds in small rooms', () => {
   for (const [name, mode] of MODES) {
     it.each([
       ['M057: one alone', 1],
       ['M058: two', 2],
       ['M059, M062: three', 3],
       ['M059: five', 5]
-    ])(`${name}: %s: one chain, the same on all`, (_, size) => {
+    ])(`${name}: finalises a single chain with %s`, (_, size) => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
       expect(room.agreed().length).toBeGreaterThanOrEqual(6)
       const heights = Math.min(...room.seats.map(({ rounds }) => rounds.round)) - 1
@@ -182,7 +194,7 @@ describe('every mode, every small room', () => {
     })
   }
 
-  it('M003, M004, M005: in the old design only the leader creates, all hear it, and each signs one vote', () => {
+  it('leader mode: only the leader proposes, and every validator votes for that block alone', () => {
     const room = new Room({ size: 4, mode: LEADER }).run(10 * INTERVAL)
     const chain = room.agreed()
     expect(chain.length).toBeGreaterThanOrEqual(8)
@@ -193,17 +205,20 @@ describe('every mode, every small room', () => {
     }
   })
 
-  it.each(MODES)('M033 (%s): in good weather everybody wins now and then', (_, mode) => {
+  it.each(MODES)('%s: spreads the winning blocks across validators on a fault-free network', (_, mode) => {
     const room = new Room({ size: 4, mode, delay: scattered }).run(40 * INTERVAL)
     expect(new Set(room.agreed().map(block => room.makerOf(block))).size).toBeGreaterThanOrEqual(3)
   })
 })
 
-describe('a leader that is silent (M007, M008, M022, M029, M031, F-09)', () => {
+describe('midnight rounds with an offline leader', () => {
   const DEAD = 2
   const rooms = new Map(MODES.map(([, mode]) => [mode, new Room({ size: 4, mode, delay: without(DEAD) }).run(60_000)]))
   const alive = (room: Room) => room.seats.filter(({ number }) => number !== DEAD)
-  /** By height: milliseconds from the block's timestamp to its certificate, where the first in line was or was not the dead one. */
+  /**
+   * Returns the milliseconds from a block's timestamp to its certificate, for the heights at which
+   * the offline validator had rank 0 (or did not, if `leaderDead` is false).
+   */
   function latencies(room: Room, leaderDead: boolean): number[] {
     const [seat] = alive(room)
     return room
@@ -213,14 +228,14 @@ describe('a leader that is silent (M007, M008, M022, M029, M031, F-09)', () => {
   }
   const mean = (list: number[]) => list.reduce((sum, value) => sum + value, 0) / list.length
 
-  it.each(MODES)('M029, M031 (%s): the three others go on', (_, mode) => {
+  it.each(MODES)('%s: the other three validators keep finalising blocks', (_, mode) => {
     const room = rooms.get(mode)!
     expect(room.agreed(alive(room)).length).toBeGreaterThanOrEqual(15)
     expect(room.seats[DEAD]!.finals).toEqual([])
     expect(latencies(room, true).length, 'the dead one was first in line').toBeGreaterThan(1)
   })
 
-  it('M007, M008, M022: in the old design everybody waits one slot, then the second in line creates its block', () => {
+  it('leader mode: rank 1 proposes after all validators have waited one slot', () => {
     const room = rooms.get(LEADER)!
     const [seat] = alive(room)
     const heard = room.agreed(alive(room)).filter(({ height }) => room.firstFor(height, seat!) === DEAD)
@@ -234,28 +249,28 @@ describe('a leader that is silent (M007, M008, M022, M029, M031, F-09)', () => {
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
   })
 
-  it('M030, M009: with everything ready beforehand a fall-back saves the way of one message, and with a living leader nothing', () => {
+  it('simultaneous proposals save one message delay when the leader is offline, and nothing when it is online', () => {
     const [a, b, leader] = [LOWEST_HASH, VRF, LEADER].map(mode => mean(latencies(rooms.get(mode)!, true)))
-    // The block of the second in line has long arrived when its slot begins.
+    // Rank 1's block has already arrived when its slot starts.
     expect(a).toBeLessThan(leader! - DELAY / 2)
     expect(b).toBeLessThan(leader! - DELAY / 2)
     for (const mode of [LOWEST_HASH, VRF, LEADER]) expect(mean(latencies(rooms.get(mode)!, false))).toBe(2 * DELAY)
   })
 
-  it('M009, F-10: option C is not the fastest but the slowest: each validator sees its own block first, so the first votes never meet', () => {
+  it('firstToQuorum is slow even with rank 0 online, because each validator first votes for its own block', () => {
     expect(mean(latencies(rooms.get(FIRST_TO_QUORUM)!, false))).toBeGreaterThan(SLOT / 2)
   })
 })
 
-describe('option C (M023, M024, F-10)', () => {
-  it('never two winners, and finality does not stop, whatever the order of arrival', () => {
+describe('firstToQuorum mode', () => {
+  it('keeps finalising a single chain for any arrival order', () => {
     for (const size of [3, 4, 7]) {
       const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: scattered }).run(60_000)
       expect(room.agreed().length, `${size} seats`).toBeGreaterThanOrEqual(10)
     }
   })
 
-  it('M024: a node with fast links wins more than its share; in option A it does not', () => {
+  it('lets a node with fast links win more than its share, unlike lowestHash', () => {
     const FAST = 1
     const delay = (from: number, to: number, now: number) => (from === FAST ? 10 : 200 + scattered(from, to, now))
     const share = (mode: number) => {
@@ -268,7 +283,7 @@ describe('option C (M023, M024, F-10)', () => {
     expect(share(LOWEST_HASH)).toBeLessThan(0.4)
   })
 
-  it('M024: a node with slow links hardly ever wins; in option A it has its share', { tags: 'slow' }, () => {
+  it('rarely lets a node with slow links win, unlike lowestHash', { tags: 'slow' }, () => {
     const SLOW = 1
     const delay = (from: number, to: number, now: number) => (from === SLOW || to === SLOW ? 400 : 0) + 40 + scattered(from, to, now)
     const share = (mode: number) => {
@@ -283,11 +298,11 @@ describe('option C (M023, M024, F-10)', () => {
   })
 })
 
-describe('the vote limit', () => {
-  it('M044, M045, M049: two of four reach no quorum of those registered; at the limit nothing has happened; when the others are back the rounds go on', () => {
+describe('vote limit', () => {
+  it('changes nothing when the limit passes with only two of four validators, and resumes when the others return', () => {
     const LIMIT = 20_000
     const back = TEST_TIME + 30_000
-    // The links of two seats hold everything back until then.
+    // The links of two validators delay all messages until `back`.
     const delay = (from: number, to: number, now: number) => (from >= 2 || to >= 2 ? Math.max(DELAY, back - now) : DELAY)
     const room = new Room({ size: 4, mode: LOWEST_HASH, voteLimitMs: LIMIT, delay })
     const before = toHex(room.network.tree.final.state!.root)
@@ -304,7 +319,7 @@ describe('the vote limit', () => {
     expect(room.agreed().length).toBeGreaterThanOrEqual(5)
   })
 
-  it.each(MODES)('M061 (%s): one slow node of four does not hold the others up', (_, mode) => {
+  it.each(MODES)('%s: one slow node out of four does not delay the others', (_, mode) => {
     const SLOW = 3
     const room = new Room({ size: 4, mode, delay: (from, to) => (from === SLOW || to === SLOW ? 3000 : DELAY) }).run(60_000)
     const others = room.seats.filter(({ number }) => number !== SLOW)
@@ -313,7 +328,7 @@ describe('the vote limit', () => {
   })
 })
 
-it('R3: who asks the rules only for those headers that can matter wants the same bodies at the same times', () => {
+it('requests the same bodies at the same times when it skips headers that cannot matter as when it re-evaluates all (R3)', () => {
   const size = 12
   const { network, seats } = new Room({ size, mode: LOWEST_HASH })
   const root = seats[0].tree.final

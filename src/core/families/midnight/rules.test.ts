@@ -34,15 +34,15 @@ function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<ty
   return entry
 }
 
-describe('the configuration', () => {
-  it.each(MODES)('M028: mode %s is one number away; its defaults pass', (_, mode) => {
+describe('midnight configuration', () => {
+  it.each(MODES)('selects mode %s by number and has valid defaults for it', (_, mode) => {
     const config = midnight.defaultConfig(mode)
     expect(checkConfig(config)).toBeNull()
     expect(decodeParameters(config.parameters)).toEqual({ ok: true, value: defaultParameters })
     expect(config).toMatchObject({ mode, blockIntervalMs: 10_000, slotMs: 1200 })
   })
 
-  it('M055: option A is the default, M044: the vote limit is 60 s, D-22: one tenth to the treasury, half of the fees', () => {
+  it('defaults to lowestHash, a 60 s vote limit, a tenth of the pool for the treasury and half of the fees for the proposer', () => {
     expect(midnight.modes[0]).toBe('lowestHash')
     expect(defaultParameters).toEqual({ rewards: 1, treasuryPermille: 100, feeToProposerPermille: 500, rewardScale: 2_000_000, daily: 0, voteLimitMs: 60_000 })
   })
@@ -58,11 +58,11 @@ describe('the configuration', () => {
     ['daily every ten seconds', { parameters: encodeParameters({ daily: 1 }) }],
     ['a vote limit of half a second', { parameters: encodeParameters({ voteLimitMs: 500 }) }],
     ['a vote limit of two hours', { parameters: encodeParameters({ voteLimitMs: 7_200_000 }) }]
-  ])('refuses %s', (_, change) => {
+  ])('rejects %s', (_, change) => {
     expect(checkConfig({ ...midnight.defaultConfig(0), ...change })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('any bytes are parameters in range or refused, never a surprise', () => {
+  it('accepts only parameter bytes that re-encode to themselves', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 32 }), parameters => {
         const config = { ...midnight.defaultConfig(0), parameters }
@@ -74,8 +74,8 @@ describe('the configuration', () => {
   })
 })
 
-describe('R1: the ranking', () => {
-  it('is the same whatever order the proposers are named in (M020)', () => {
+describe('midnight ranking (R1)', () => {
+  it('does not depend on the order in which proposers are listed', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
@@ -89,7 +89,7 @@ describe('R1: the ranking', () => {
     )
   })
 
-  it('gives everybody one rank, by ascending ticket', () => {
+  it('gives every proposer one rank, by ascending ticket', () => {
     const ranked = lowestTicketFirst(new Uint8Array(32), keys)
     expect(new Set(hexes(ranked)).size).toBe(keys.length)
     const tickets = ranked.map(({ ticket }) => toHex(ticket))
@@ -97,7 +97,7 @@ describe('R1: the ranking', () => {
     expect(toHex(ranked[0]!.ticket)).toBe(toHex(ticketOf(new Uint8Array(32), ranked[0]!.publicKey)))
   })
 
-  it('M021: a leader comes first and nobody else changes places; its ticket is the draw', () => {
+  it('ranks the leader first with the draw as its ticket, and keeps the order of the others', () => {
     const seed = taggedHash('seed', u32le(1))
     const order = hexes(lowestTicketFirst(seed, keys))
     for (const leader of keys) {
@@ -108,12 +108,12 @@ describe('R1: the ranking', () => {
     expect(hexes(leaderFirst(seed, signerAt(99).publicKey, keys)), 'one that has gone').toEqual(order)
   })
 
-  it('nobody to rank is no error (F-09, M027)', () => {
+  it('returns an empty ranking for no proposers', () => {
     expect(lowestTicketFirst(new Uint8Array(32), [])).toEqual([])
     expect(leaderFirst(new Uint8Array(32), keys[0]!, [])).toEqual([])
   })
 
-  it.each(MODES)('M002 (%s): a second instance of the rules on a decoded copy of the state ranks alike: no arrival order, no cache decides', (_, mode) => {
+  it.each(MODES)('%s: computes the same ranking from a decoded copy of the state in a new family instance', (_, mode) => {
     const network = tieredNetwork(mode)
     let parent = network.tree.final
     for (let height = 1; height <= 5; height++) {
@@ -124,7 +124,7 @@ describe('R1: the ranking', () => {
     }
   })
 
-  it('the agents that are alive on the parent come first, then all others that were not penalised', () => {
+  it('ranks live agents first, then all other unpenalised agents', () => {
     const network = createNetwork(4, { epochLength: 2, heartbeatTtl: 3 })
     const alive = network.signers[0]!
     const ranksOn = (parent: BlockEntry) =>
@@ -144,7 +144,7 @@ describe('R1: the ranking', () => {
     }
   })
 
-  it('a key that registers is ranked only by a seed that is younger than the key (R1)', () => {
+  it('ranks a new key only with a beacon that is newer than the key (R1)', () => {
     const network = createNetwork(4, { heartbeatTtl: 1000 })
     let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, signerAt(8), 'Late')] })
     for (let height = 2; height < 1 + SETTLING_BLOCKS; height++) {
@@ -154,7 +154,7 @@ describe('R1: the ranking', () => {
     expect(rankingOn(network, parent)).toHaveLength(5)
   })
 
-  it('where only newcomers are alive they are ranked at once: the chain goes on', () => {
+  it('ranks newcomers immediately if no other agent is alive', () => {
     const network = createNetwork(1, { epochLength: 2, heartbeatTtl: 3 })
     let parent = network.tree.final
     for (let height = 1; height <= 3; height++)
@@ -163,13 +163,13 @@ describe('R1: the ranking', () => {
   })
 })
 
-describe('the lottery on a chain', () => {
-  it('M002, D-21: the leader of a height was drawn two blocks before, from the candidates of three blocks before', () => {
+describe('leader lottery on a chain', () => {
+  it('draws a height’s leader two blocks earlier, from the candidates of three blocks earlier', () => {
     const network = tieredNetwork(VRF, { heartbeatTtl: 1000 })
     const states = [network.tree.final.state!]
     let parent = network.tree.final
     for (let height = 1; height <= 8; height++) {
-      // Who comes in later does not move a draw that is known.
+      // An agent that registers later does not change a draw that is already known.
       const transactions = height === 4 ? [compose.register(network.networkId, signerAt(8), 'Late')] : []
       parent = extend(network, parent, { transactions })
       states.push(parent.state!)
@@ -183,7 +183,7 @@ describe('the lottery on a chain', () => {
     }
   })
 
-  it('a leader that has left is no leader: the order of tickets decides (M022)', () => {
+  it('falls back to ticket order if the leader has left', () => {
     const network = createNetwork(1, { config: playgroundConfig(midnight.defaultConfig(VRF)), heartbeatTtl: 1000 })
     const [founder] = network.signers
     let parent = extend(network, network.tree.final, { transactions: [compose.register(network.networkId, signerAt(8), 'Late')] })
@@ -194,7 +194,7 @@ describe('the lottery on a chain', () => {
     expect(hexes(rankingOn(network, parent))).toEqual([toHex(signerAt(8).publicKey)])
   })
 
-  it('weights are voting powers: of four tiers gold leads about 100 times in 112', () => {
+  it('weights candidates by voting power, so gold wins about 100 of 112 draws among the four tiers', () => {
     const weights = [1, 1, 10, 100]
     const candidates = weights.map((weight, i) => ({ publicKey: keys[i]!, weight }))
     const wins = new Map(candidates.map(({ publicKey }) => [toHex(publicKey), 0]))
@@ -206,12 +206,12 @@ describe('the lottery on a chain', () => {
       (sum, { publicKey, weight }) => sum + (wins.get(toHex(publicKey))! - (weight * 10_000) / 112) ** 2 / ((weight * 10_000) / 112),
       0
     )
-    // χ² with 3 degrees of freedom, p = 0.001.
+    // The critical value of χ² with 3 degrees of freedom at p = 0.001.
     expect(chi).toBeLessThan(16.27)
   })
 })
 
-describe('who speaks when', () => {
+describe('midnight slot timing', () => {
   const clock = { start: TEST_TIME + 2000, anchor: TEST_TIME + 2000, slotMs: 1200 }
   const at = (mode: number, rank: number) => {
     const network = inMode(mode)
@@ -219,11 +219,11 @@ describe('who speaks when', () => {
     return familyOn(network, network.tree.final).proposalTime(network.tree.final.state!, { rank, claim: new Uint8Array(0) }, self, clock) - clock.start
   }
 
-  it('M001, M012, M013: in A, B and C no rank waits before it proposes', () => {
+  it('lets every rank propose immediately in lowestHash, vrf and firstToQuorum', () => {
     for (const mode of [LOWEST_HASH, VRF, FIRST_TO_QUORUM]) for (const rank of [0, 1, 99]) expect(at(mode, rank)).toBe(0)
   })
 
-  it.each(MODES)('%s: who has left speaks only when all others have let their time pass', (_, mode) => {
+  it.each(MODES)('%s: lets an agent that has left propose only after the slots of all other agents', (_, mode) => {
     const network = inMode(mode)
     const [gone] = network.signers
     const parent = extend(network, network.tree.final, { transactions: [compose.leave(network.networkId, gone!, 0)] })
@@ -233,21 +233,21 @@ describe('who speaks when', () => {
     expect(family.proposalTime(parent.state!, turn, gone!.publicKey, clockOn(parent)) - clockOn(parent).start).toBe(3600)
   })
 
-  it('M003, M008: in the old design only the leader speaks at the start; the others wait slot by slot', () => {
+  it('staggers proposals by one slot per rank in leader mode', () => {
     expect([0, 1, 2, 7].map(rank => at(LEADER, rank))).toEqual([0, 1200, 2400, 8400])
   })
 
-  it('M023: only option C votes in the order of arrival', () => {
+  it('votes in arrival order only in firstToQuorum', () => {
     expect(MODES.map(([, mode]) => familyOn(inMode(mode), inMode(mode).tree.final).voting)).toEqual(['rank', 'rank', 'arrival', 'rank'])
   })
 
-  it('votes come slot by slot, counted from the round (R3)', () => {
+  it('schedules votes by slot, counted from the start of the round (R3)', () => {
     const network = inMode(LOWEST_HASH)
     const { header } = makeBlock(network, network.tree.final, { rank: 2 })
     expect(familyOn(network, network.tree.final).voteTime(network.tree.final.state!, header, clock)).toBe(clock.start + 2400)
   })
 
-  it('M044: the vote limit is a parameter', () => {
+  it('uses the configured vote limit as its deadline', () => {
     const limit = (voteLimitMs: number) => {
       const network = createNetwork(1, { config: { ...midnight.defaultConfig(0), parameters: encodeParameters({ voteLimitMs }) } })
       return familyOn(network, network.tree.final).deadlineMs
@@ -256,8 +256,8 @@ describe('who speaks when', () => {
   })
 })
 
-describe('D-20: the grid of midnights', () => {
-  it('F-15: every ten seconds from the genesis on, and whoever proposes later in a period names the same time', () => {
+describe('midnight time grid', () => {
+  it('places blocks every ten seconds from genesis, with the same timestamp throughout a period', () => {
     const network = createNetwork(4, { config: midnight.defaultConfig(0) })
     const parent = network.tree.final
     const family = familyOn(network, parent)
@@ -270,7 +270,7 @@ describe('D-20: the grid of midnights', () => {
     expect(family.checkTurn(parent.state!, { ...header, timestamp: TEST_TIME })).toMatchObject({ code: 'too-early' })
   })
 
-  it('M001: daily means 00:00 UTC, whenever the room was opened', () => {
+  it('places daily blocks at 00:00 UTC, regardless of when the room was created', () => {
     const config = { ...midnight.defaultConfig(0), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
     expect(checkConfig(config)).toBeNull()
     const network = createNetwork(4, { config, heartbeatTtl: 1000 })
@@ -294,14 +294,14 @@ describe('D-20: the grid of midnights', () => {
   })
 })
 
-describe('all create at once', () => {
+describe('simultaneous proposals', () => {
   const network = createNetwork(4)
   const parent = network.tree.final
   const [a, b] = network.signers
   const candidates = [compose.transfer(network.networkId, a!, 0, b!.publicKey, 9n, 3n), compose.transfer(network.networkId, b!, 0, a!.publicKey, 4n, 2n)]
   const blocks = [0, 1, 2, 3].map(rank => makeBlock(network, parent, { rank, transactions: candidates }))
 
-  it('M012, M018: proposals of one mempool differ in proposer, rank, vrf, seed, state root and signature, and in nothing else', () => {
+  it('differ only in proposer, rank, VRF proof, beacon, state root and signature when built from the same mempool', () => {
     const differing = new Set<string>()
     for (const { header } of blocks) {
       for (const field of Object.keys(header) as (keyof typeof header)[]) if (String(header[field]) !== String(blocks[0]!.header[field])) differing.add(field)
@@ -311,14 +311,14 @@ describe('all create at once', () => {
     expect(new Set(blocks.map(({ signature }) => toHex(signature))).size).toBe(4)
   })
 
-  it('M014, M016, M017: same transactions in the same order, same parent, same number', () => {
+  it('have the same parent, the same height and the same transactions in the same order', () => {
     for (const { header, transactions } of blocks) {
       expect(transactions).toEqual(candidates)
       expect(header).toMatchObject({ height: 1, parent: parent.hashBytes, txRoot: blocks[0]!.header.txRoot })
     }
   })
 
-  it('M015: the states differ in half of the fees and in the turn counters of the proposer, so the state root must differ', () => {
+  it('lead to states that differ in the proposer’s fee share and block counter', () => {
     const balances = blocks.map(({ state, header }) =>
       state!
         .agents()
@@ -333,7 +333,7 @@ describe('all create at once', () => {
     }
   })
 
-  it('a rank that one does not hold, and a claim, are refused', () => {
+  it('are rejected if they carry a wrong rank or a non-empty claim', () => {
     const { header } = blocks[0]!
     const family = familyOn(network, parent)
     expect(family.checkTurn(parent.state!, header)).toBeNull()
@@ -345,7 +345,7 @@ describe('all create at once', () => {
 })
 
 describe('missed turns', () => {
-  it('in the old design whoever was silent at its turn pays for it; the leader of the next block starts anew', () => {
+  it('penalises the proposers that missed their turn in leader mode', () => {
     const network = inMode(LEADER)
     const root = network.tree.final
     const silent = hexes(rankingOn(network, root)).slice(0, 2)
@@ -358,34 +358,35 @@ describe('missed turns', () => {
     }
   })
 
-  it.each(MODES.slice(0, 3))('where all speak at once (%s) a worse rank blames nobody', (_, mode) => {
+  it.each(MODES.slice(0, 3))('%s: records no missed turns when a worse rank wins', (_, mode) => {
     const network = inMode(mode)
     const block = extend(network, network.tree.final, { rank: 3 })
     expect(block.state!.agents().every(agent => agent.missed === 0)).toBe(true)
   })
 
-  it('one block blames seven at most', () => {
+  it('records at most seven missed turns per block', () => {
     const network = inMode(LEADER, 12)
     const { header } = makeBlock(network, network.tree.final, { rank: 11 })
     expect(familyOn(network, network.tree.final).missed(network.tree.final.state!, header)).toHaveLength(7)
   })
 })
 
-describe('F-07, F-06: nothing to grind', () => {
-  it('1,000 contents of a block: the same winners at the next height and the one after, in A and in B', { tags: 'slow' }, () => {
+describe('grinding resistance', () => {
+  it('gives the same rankings at the next two heights for 1,000 variants of a block, in lowestHash and vrf', { tags: 'slow' }, () => {
     for (const mode of [LOWEST_HASH, VRF]) {
       const network = inMode(mode)
       const parent = network.tree.final
       const family = familyOn(network, parent)
       const proposer = network.signers.find(({ publicKey }) => hexes(rankingOn(network, parent))[0] === toHex(publicKey))!
       const turn = family.turnOf(parent.state!, proposer.publicKey, clockOn(parent))!
-      // The proof depends on nothing that varies; one is enough.
+      // The VRF proof is the same for every variant, so compute it once.
       let proof: Uint8Array | null = null
       const author = { publicKey: proposer.publicKey, prove: (alpha: Uint8Array) => (proof ??= proposer.prove(alpha)) }
       const [a, b, c] = network.signers
       const variants = Array.from({ length: 1000 }, (_, i) => {
         const transactions: Transaction[] = [compose.transfer(network.networkId, a!, 0, b!.publicKey, BigInt(1 + i), BigInt(i % 3))]
-        // Some also change who is there: a key of one's choice, a member that goes.
+        // Some variants also change the membership, by registering a chosen key or removing a
+        // member.
         if (i % 10 === 1) transactions.push(compose.register(network.networkId, signerAt(1000 + i), `Sybil ${i}`))
         if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
         return buildBlock(network.rules, parent.state!, parent.hashBytes, author, turn, TEST_TIME + 2000 * (1 + (i % 4)), transactions)
@@ -407,7 +408,7 @@ describe('F-07, F-06: nothing to grind', () => {
     }
   })
 
-  it("the seed's rule, lowest block hash: who tries 1,000 contents against nine others wins about 99 of 100 rounds", () => {
+  it('shows that under the original lowest-block-hash rule, trying 1,000 variants beats nine others in about 99 of 100 rounds', () => {
     const ROUNDS = 200
     const VARIANTS = 1000
     const least = (hashes: Uint8Array[]) => hashes.reduce((best, hash) => (compareBytes(hash, best) < 0 ? hash : best))
@@ -418,13 +419,17 @@ describe('F-07, F-06: nothing to grind', () => {
       const honest = least(Array.from({ length: 9 }, (_, i) => blockHash(i + 1, 0)))
       if (compareBytes(ground, honest) < 0) wins++
     }
-    // k/(k + n − 1) = 1000/1009 = 99.1 %; four standard deviations of 200 trials are 2.7 %.
+    // The expected win rate is k/(k + n − 1) = 1000/1009 = 99.1 %. Four standard deviations over
+    // 200 trials are 2.7 %.
     expect(wins / ROUNDS).toBeGreaterThan(0.964)
   })
 })
 
-describe('M033: fair', () => {
-  /** χ² with 6 degrees of freedom exceeds this with probability 0.001. The seed chain is fixed, so the test always comes out alike. */
+describe('fairness of the ranking', () => {
+  /**
+   * χ² with 6 degrees of freedom exceeds this value with probability 0.001. The beacon chain is
+   * fixed, so the test is deterministic.
+   */
   const CRITICAL = 22.46
   const HEIGHTS = 10_000
   const expected = HEIGHTS / keys.length
@@ -463,13 +468,13 @@ describe('M033: fair', () => {
     ['A', 2],
     ['B', 1],
     ['B', 2]
-  ] as const)('chi-square over 10,000 heights and 7 agents, option %s, chain %i: first and last ranks', (option, salt) => {
+  ] as const)('passes a chi-square test for the first and last rank over 10,000 heights and 7 agents (option %s, chain %i)', (option, salt) => {
     const { best, worst } = shares(rankings[option], salt)
     expect(chi(best)).toBeLessThan(CRITICAL)
     expect(chi(worst)).toBeLessThan(CRITICAL)
   })
 
-  it('the measure would see a bias: one agent in seven that wins a seventh more than its share', () => {
+  it('detects the bias of one agent in seven winning a seventh more than its share', () => {
     const more = Math.round(expected * 1.14)
     const biased = [more, ...Array.from({ length: 6 }, () => (HEIGHTS - more) / 6)]
     expect(chi(biased)).toBeGreaterThan(CRITICAL)
@@ -477,7 +482,7 @@ describe('M033: fair', () => {
 })
 
 describe('large rooms', () => {
-  it('a thousand agents are ranked by one hash each, and 128 of them are paid', () => {
+  it('ranks a thousand agents and pays 128 of them', () => {
     const network = createNetwork(1)
     const state = network.tree.final.state!.edit()
     const newcomer = (i: number): AgentRecord => ({ ...network.tree.final.state!.agents()[0]!, publicKey: taggedHash('test-key', u32le(i)), registeredAt: 0 })

@@ -1,16 +1,18 @@
 /**
- * Midnight: a block at every period, and four ways to agree on whose.
+ * The midnight family, which produces one block per period and has four modes for choosing its
+ * proposer.
  *
- * | mode | who speaks at the start | who is preferred |
+ * | mode | proposes at the start | preferred block |
  * |---|---|---|
- * | `lowestHash`, option A | everybody | the lowest ticket |
- * | `vrf`, option B | everybody | the lottery's leader, then as in A |
- * | `firstToQuorum`, option C | everybody | what arrives first at each validator |
- * | `leader`, the design before | the leader; the others slot by slot | as in B |
+ * | `lowestHash` (option A) | every agent | the lowest ticket |
+ * | `vrf` (option B) | every agent | the lottery leader's, then as in A |
+ * | `firstToQuorum` (option C) | every agent | the first to arrive at each validator |
+ * | `leader` (the baseline) | the leader, then one rank per slot | as in B |
  *
- * The seed compares the hashes of the *blocks* in option A; whoever tries many contents then wins almost always. Here a ticket is H("rank", rankSeed, proposer):
- * fixed by the chain two blocks ago and by who you are, so there is nothing to try. The seed chain holds outputs of verifiable random functions and
- * no content of a block.
+ * In option A the original design compares *block* hashes, so a proposer that tries many block
+ * contents almost always wins. Here a ticket is H("rank", rankSeed, proposer). It depends only on
+ * the proposer's key and the beacon of two blocks earlier, so there is nothing to grind. The beacon
+ * is built from VRF outputs and contains no block content.
  */
 import { decodeChecked, encode } from '../../codec'
 import { assert } from '../../result'
@@ -24,15 +26,21 @@ import { drawLeader, leaderDraw, LeaderMemory, NO_LEADER } from './lottery'
 import { checkParameters, decodeParameters, DEFAULT_PERIOD_MS, DEFAULT_SLOT_MS, encodeParameters, MidnightParameters, REWARDS_BY_TIER } from './parameters'
 import { payByTier, rewardList } from './rewards'
 
-/** The family's number in a configuration. */
+/** The number that identifies this family in a chain configuration. */
 const FAMILY_MIDNIGHT = 2
 
 const MODES = ['lowestHash', 'vrf', 'firstToQuorum', 'leader'] as const
 
-/** Turns that one block may count as missed: as many as taste can delay (R8). */
+/**
+ * Maximum number of turns that one block can record as missed. It equals the longest taste delay
+ * (R8).
+ */
 const MAX_MISSED_TURNS = 7
 
-/** R1 with a leader: it has rank 0, the others keep their order. A leader that is not among them changes nothing. Its ticket is the draw. */
+/**
+ * Ranks the leader first, with the draw as its ticket, and the other proposers by ticket (R1). A
+ * leader that is not among the proposers is ignored.
+ */
 export function leaderFirst(rankSeed: Uint8Array, leader: Uint8Array, proposers: readonly Uint8Array[]): RankedProposer[] {
   const ranking = lowestTicketFirst(rankSeed, proposers)
   const rank = rankIn(ranking, leader)
@@ -40,7 +48,11 @@ export function leaderFirst(rankSeed: Uint8Array, leader: Uint8Array, proposers:
   return [{ publicKey: ranking[rank]!.publicKey, ticket: leaderDraw(rankSeed) }, ...ranking.filter((_, i) => i !== rank)]
 }
 
-/** @param masternodes those that may propose. @returns the leader by the voting power of its tier, at least 1; zeros when there is none */
+/**
+ * Draws a leader, weighting each agent by its tier's voting power (at least 1).
+ * @param masternodes the agents that may propose
+ * @returns the leader's public key, or zeros if there are no candidates
+ */
 function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uint8Array {
   const candidates = masternodes.map(({ publicKey, deposit }) => ({ publicKey, weight: Math.max(1, votingPower(deposit)) }))
   return drawLeader(seed, candidates) ?? NO_LEADER
@@ -48,12 +60,16 @@ function leaderAmong(seed: Uint8Array, masternodes: readonly AgentRecord[]): Uin
 
 const readLeaders = (parent: WorldState): LeaderMemory => decodeChecked(LeaderMemory, parent.memory)
 
-/** What the modes with a leader remember: leaders drawn over candidates that were fixed before the draw (lottery.ts). */
+/**
+ * Implements the memory of the modes with a leader. It stores leaders drawn from candidates that
+ * were fixed before the draw (see lottery.ts).
+ */
 function leaderMemory(masternodes: (parent: WorldState) => readonly AgentRecord[]): Pick<Family, 'initialMemory' | 'advance'> {
   return {
     initialMemory(state) {
       const { seed, previousSeed } = state.chain
-      // Only here candidates and seed are of one age: there is no older state to draw from.
+      // This is the only draw whose candidates are not older than its beacon, because no earlier
+      // state is available.
       const candidates = masternodes(state)
       return encode(LeaderMemory, { next: leaderAmong(previousSeed, candidates), afterNext: leaderAmong(seed, candidates) })
     },
@@ -92,7 +108,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       return rank === null ? null : { rank, claim: NO_CLAIM }
     },
     checkTurn: (parent, header) => checkKnownRank(lineFor(parent)(header.proposer), header) ?? checkGridTimestamp(origin, blockIntervalMs, parent, header),
-    // Whoever speaks as a last resort waits for its slot in every mode.
+    // Last-resort proposers wait for their slot in every mode.
     proposalTime: (parent, turn, self, clock) => slotAfterStart(mode === 'leader' || rankIn(ranking(parent), self) === null ? turn.rank : 0, clock),
     dueAt: parent => firstPeriod(origin, blockIntervalMs, parent),
     timestamp: (parent, _turn, now) => gridTimestamp(origin, blockIntervalMs, parent, now),
@@ -100,7 +116,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       parameters.rewards === REWARDS_BY_TIER
         ? payByTier(rewards(parent), parameters, proposer, fees, treasury)
         : allToProposer(genesis.blockReward, proposer, fees, treasury),
-    // Where all speak at once nobody waits for anybody, and a worse rank may win by mere latency: only a leader's silence is a missed turn.
+    // Only leader mode records missed turns. In the other modes no proposer waits for another, and
+    // a worse rank may win through latency alone.
     missed: (parent, header) =>
       mode === 'leader'
         ? ranking(parent)

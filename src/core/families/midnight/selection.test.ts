@@ -14,19 +14,19 @@ const keys = Array.from({ length: 4 }, (_, i) => taggedHash('test-key', u32le(i)
 const seed = taggedHash('seed', u32le(7))
 const proposalOf = (proposer: Uint8Array, weight = 0, content = 0): Proposal => ({ proposer, hash: taggedHash('block', proposer, u32le(content)), weight })
 const order = lowestTicketFirst(seed, keys)
-/** Somebody who is not first by ticket leads. */
+/** A ranking whose leader does not have the lowest ticket. */
 const led = leaderFirst(seed, order[2]!.publicKey, keys)
 const all = keys.map(key => proposalOf(key))
 const chosen = (selection: ReturnType<typeof selectCanonical>) => (selection.ok ? toHex(selection.value.proposal.proposer) : selection.code)
 
-describe('M036: one function chooses, whatever the mode', () => {
-  it('M027, F-09: an empty set is an answer', () => {
+describe('selectCanonical', () => {
+  it('returns a failure for no proposals, only unranked proposers or an unknown mode', () => {
     for (const mode of [A, B, C, LEADER]) expect(selectCanonical(mode, [], { ranking: order, total: 4 })).toMatchObject({ ok: false, code: 'no-proposal' })
     for (const mode of [A, B]) expect(selectCanonical(mode, all, { ranking: [], total: 4 }), 'nor do strangers count').toMatchObject({ code: 'no-proposal' })
     expect(selectCanonical(9, all, { ranking: order, total: 4 })).toMatchObject({ code: 'unknown-mode' })
   })
 
-  it('M020: option A takes the lowest ticket of those that are there, in whatever order they came', () => {
+  it('lowestHash: selects the lowest ticket present, in any arrival order', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: 1 }), present => {
         const best = order.find(({ publicKey }) => present.some(({ proposer }) => proposer === publicKey))!
@@ -38,7 +38,7 @@ describe('M036: one function chooses, whatever the mode', () => {
     )
   })
 
-  it("M021: option B takes the leader's, if it is there", () => {
+  it('vrf: selects the leader’s proposal if it is present', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: 4 }), present => {
         const selection = selectCanonical(B, present, { ranking: led, total: 4 })
@@ -47,7 +47,7 @@ describe('M036: one function chooses, whatever the mode', () => {
     )
   })
 
-  it('M022: a silent leader is named, and the next rank takes its place', () => {
+  it('reports a missing leader and selects the next rank', () => {
     for (const mode of [B, LEADER]) {
       const present = all.filter(({ proposer }) => proposer !== led[0]!.publicKey)
       const selection = selectCanonical(mode, present, { ranking: led, total: 4 })
@@ -56,7 +56,7 @@ describe('M036: one function chooses, whatever the mode', () => {
     }
   })
 
-  it('M023: option C takes the first that a quorum has voted for, and waits until there is one', () => {
+  it('firstToQuorum: selects the first proposal with a quorum, and fails until there is one', () => {
     const none = keys.map(key => proposalOf(key, 2))
     expect(selectCanonical(C, none, { ranking: order, total: 4 })).toMatchObject({ code: 'no-quorum' })
     const [w, x, y, z] = keys.map(key => proposalOf(key, 3)) as [Proposal, Proposal, Proposal, Proposal]
@@ -64,17 +64,17 @@ describe('M036: one function chooses, whatever the mode', () => {
     expect(chosen(selectCanonical(C, [z, y, x, w], { ranking: order, total: 4 }))).toBe(toHex(z.proposer))
   })
 
-  it('M046: votes are those of one hash; 3 of 4 for two blocks together are no quorum', () => {
+  it('does not combine votes for different blocks into a quorum', () => {
     expect(selectCanonical(C, [proposalOf(keys[0]!, 2), proposalOf(keys[1]!, 1)], { ranking: order, total: 4 })).toMatchObject({ code: 'no-quorum' })
   })
 
-  it('M035: two blocks of one proposer are told apart by hash, on all nodes alike', () => {
+  it('breaks a tie between two blocks from one proposer independently of arrival order', () => {
     const twins = [proposalOf(order[0]!.publicKey, 0, 1), proposalOf(order[0]!.publicKey, 0, 2)]
     const [first, second] = [twins, [...twins].reverse()].map(present => selectCanonical(A, present, { ranking: order, total: 4 }))
     expect(first).toEqual(second)
   })
 
-  it('agrees with the order of votes in the rounds: what R3 prefers among valid headers is what is selected', () => {
+  it('selects the same block that the consensus rounds prefer (R3)', () => {
     for (const mode of [A, B, LEADER]) {
       const network = createNetwork(4, { config: playgroundConfig(midnight.defaultConfig(mode)) })
       const parent = network.tree.final

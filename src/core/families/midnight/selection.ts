@@ -1,9 +1,10 @@
 /**
- * From the proposals that have arrived to the one to vote for. One pure function for all modes.
+ * Selects the proposal to vote for from those that have arrived, as one pure function for all
+ * midnight modes.
  *
- * The rounds of the core do the same over time, with slots in place of the question "has everything
- * arrived?"; this function is the rule at one moment. Where there is no first choice it says why:
- * no proposal at all, a leader that is silent, no quorum yet.
+ * The consensus rounds apply the same rule over time, using slots to decide how long to wait for
+ * better proposals. This function applies it at a single moment. If the mode's first choice is
+ * unavailable, the result gives the reason: no proposal, a missing leader, or no quorum yet.
  */
 import { compareBytes, equalBytes } from '../../bytes'
 import { fail, ok } from '../../result'
@@ -11,31 +12,31 @@ import type { Failure, Result } from '../../result'
 import { isQuorum } from '../../state/worldState'
 import type { RankedProposer } from '../family'
 
-/** A valid proposal as far as choosing needs it. */
+/** The fields of a valid proposal that selection needs. */
 export interface Proposal {
   proposer: Uint8Array
-  /** Of the block; it only parts two blocks of one proposer. */
+  /** The block hash. It only breaks ties between two blocks from the same proposer. */
   hash: Uint8Array
-  /** Weight of the votes that it has. */
+  /** Total weight of the votes for this proposal. */
   weight: number
 }
 
 export interface Selection<P> {
   proposal: P
-  /** `leader-missing`: why it is not the mode's first choice. Null: it is. */
+  /** `leader-missing` if this proposal replaces the mode's first choice, otherwise null. */
   fallback: Failure | null
 }
 
 interface Rules {
-  /** Of the family, for the same parent. */
+  /** The family's ranking for the proposals' parent. */
   ranking: readonly RankedProposer[]
-  /** Registered weight. */
+  /** Total weight of the validator set. */
   total: number
 }
 
 type Selector = <P extends Proposal>(proposals: readonly P[], rules: Rules) => Result<Selection<P>>
 
-/** The best-ranked one that is there. Blocks of strangers do not count. */
+/** Returns the best-ranked proposal, ignoring those from unranked proposers. */
 function bestRanked<P extends Proposal>(proposals: readonly P[], ranking: readonly RankedProposer[]): P | null {
   const ranked = proposals
     .map(proposal => ({ proposal, rank: ranking.findIndex(({ publicKey }) => equalBytes(publicKey, proposal.proposer)) }))
@@ -44,13 +45,13 @@ function bestRanked<P extends Proposal>(proposals: readonly P[], ranking: readon
   return ranked[0]?.proposal ?? null
 }
 
-/** Option A: that of the lowest ticket. */
+/** Mode `lowestHash` selects the proposal with the lowest ticket. */
 const byTicket: Selector = (proposals, { ranking }) => {
   const proposal = bestRanked(proposals, ranking)
   return proposal === null ? fail('no-proposal') : ok({ proposal, fallback: null })
 }
 
-/** Option B and the old design: the leader's, and without it the next rank's. */
+/** Modes `vrf` and `leader` select the leader's proposal, or the next rank's if it is missing. */
 const leaderFirst: Selector = (proposals, { ranking }) => {
   const proposal = bestRanked(proposals, ranking)
   if (proposal === null) return fail('no-proposal')
@@ -59,19 +60,22 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
   return ok({ proposal, fallback: led ? null : fail('leader-missing', 'the leader has sent no proposal; the next rank takes its place') })
 }
 
-/** Option C: the first in the order of arrival that a quorum has voted for. */
+/**
+ * Mode `firstToQuorum` selects the first proposal, in arrival order, that has a quorum of votes.
+ */
 const firstWithQuorum: Selector = (proposals, { total }) => {
   const proposal = proposals.find(({ weight }) => isQuorum(weight, total))
   return proposal === undefined ? fail('no-quorum', 'no proposal has the votes of more than two thirds yet') : ok({ proposal, fallback: null })
 }
 
-/** By the number of the mode. */
+/** The selector of each mode, indexed by mode number. */
 const SELECTORS: readonly Selector[] = [byTicket, leaderFirst, firstWithQuorum, leaderFirst]
 
 /**
- * @param mode number of the family's mode
- * @param proposals valid ones for one parent, in the order of arrival
- * @returns `no-proposal` when nothing fits, `no-quorum` in option C
+ * Selects the proposal to vote for.
+ * @param mode the midnight mode number
+ * @param proposals valid proposals on the same parent, in arrival order
+ * @returns the selection, `no-proposal` if none qualifies, or `no-quorum` in mode `firstToQuorum`
  */
 export function selectCanonical<P extends Proposal>(mode: number, proposals: readonly P[], rules: Rules): Result<Selection<P>> {
   const select = SELECTORS[mode]

@@ -1,4 +1,4 @@
-/** The evidence of a proof of space inside a header, and what it is about. */
+/** Defines the proof of space that a spacetime header carries as its claim. */
 import { decode } from '../../codec'
 import { HASH_BYTES } from '../../crypto/hash'
 import { MAX_CLAIM_BYTES } from '../../limits'
@@ -9,19 +9,24 @@ import type { ValueOf } from '../../ssz'
 const U32 = new UintNumberType(4)
 const Bytes32 = new ByteVectorType(HASH_BYTES)
 
-/** Levels of the tallest plot: 2^21 leaves, 64 MiB. A claim is then 720 bytes long. */
+/** Merkle depth of the largest plot (2^21 leaves, 64 MiB). Its claim is 720 bytes long. */
 export const MAX_PATH = 21
 
 /**
- * `plot`: place in the state's list of plots. `leaf`: which of its leaves. `window`: the challenge. The score could be computed from these; it stands here
- * because two headers are compared without their parent's state.
+ * A proof of space. `plot` is an index into the state's plot list, `leaf` is an index into that
+ * plot, and `window` identifies the challenge. The score could be derived from these, but is
+ * included so that two headers can be compared without the parent state.
  */
 export const SpaceClaim = new ContainerType({ plot: U32, leaf: U32, window: U32, score: Bytes32, siblings: new ListCompositeType(Bytes32, MAX_PATH) })
 export type SpaceClaim = ValueOf<typeof SpaceClaim>
 
 const decoded = new WeakMap<Uint8Array, { claim: SpaceClaim | null }>()
 
-/** @returns null for bytes that are no claim in its one spelling. Remembered by identity: votes ask again and again */
+/**
+ * Decodes a claim. Results are cached by array identity, because voting decodes the same claim
+ * repeatedly.
+ * @returns null if the bytes are not a canonically encoded claim
+ */
 export function claimIn(bytes: Uint8Array): SpaceClaim | null {
   let known = decoded.get(bytes)
   if (known === undefined) {
@@ -31,7 +36,7 @@ export function claimIn(bytes: Uint8Array): SpaceClaim | null {
   return known.claim
 }
 
-/** The score that a header shows; null without a proof. */
+/** Returns the score that a header claims, or null if the header has no proof. */
 export function shownScore(header: Pick<Header, 'claim'>): Uint8Array | null {
   return claimIn(header.claim)?.score ?? null
 }

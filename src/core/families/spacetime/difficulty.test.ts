@@ -22,11 +22,11 @@ const MAX = (1n << 256n) - 1n
 const U64 = (1n << 64n) - 1n
 const u64 = fc.bigInt({ min: 1n, max: U64 })
 const score256 = fc.uint8Array({ minLength: 32, maxLength: 32 }).map(scoreNumber)
-/** A deterministic stand-in for the score of some leaf. */
+/** A deterministic stand-in for a leaf's score. */
 const scoreAt = (number: number) => scoreNumber(taggedHash('test-score', u32le(number)))
 
-describe('the leaves that scores are measured by', () => {
-  it('are all, but of the largest owner no more than twice what the others have together', () => {
+describe('expectedLeaves', () => {
+  it('counts all leaves, but caps the largest owner at twice the others combined', () => {
     expect(expectedLeaves([])).toBe(0n)
     expect(expectedLeaves([1 << 21]), 'nobody else has any').toBe(1n << 21n)
     expect(expectedLeaves([16, 8, 48])).toBe(72n)
@@ -35,8 +35,8 @@ describe('the leaves that scores are measured by', () => {
   })
 })
 
-describe('the target (D-31, S036)', () => {
-  it('is (2^256 − 1) / difficulty, and a score is compared big-endian', () => {
+describe('score target', () => {
+  it('is (2^256 − 1) / difficulty, with scores read as big-endian', () => {
     expect(targetOf(1n, 0)).toBe(MAX)
     expect(targetOf(3n, 0)).toBe(MAX / 3n)
     expect(targetOf(U64, 0)).toBe((1n << 192n) + (1n << 128n) + (1n << 64n) + 1n)
@@ -45,7 +45,7 @@ describe('the target (D-31, S036)', () => {
     expect(scoreNumber(new Uint8Array(32).fill(128, 0, 1))).toBe(1n << 255n)
   })
 
-  it('one leaf in `difficulty` is under it', () => {
+  it('is met by one leaf in `difficulty` on average', () => {
     for (const difficulty of [2n, 7n, 30n]) {
       const hits = Array.from({ length: 20_000 }, (_, i) => scoreAt(i) < targetOf(difficulty, 0)).filter(Boolean).length
       const expected = 20_000 / Number(difficulty)
@@ -53,7 +53,7 @@ describe('the target (D-31, S036)', () => {
     }
   })
 
-  it('the first difficulty lets nine proofs into a window on average, so that hardly one is empty', { tags: 'slow' }, () => {
+  it('admits nine proofs per window on average at the initial difficulty, so empty windows are rare', { tags: 'slow' }, () => {
     expect([0n, 1n, 2n, 3n, 4n, 256n, 1n << 37n].map(initialDifficulty)).toEqual([0n, 1n, 1n, 1n, 1n, 29n, 15270994831n])
     const leaves = 120
     const target = targetOf(initialDifficulty(BigInt(leaves)), 0)
@@ -64,11 +64,11 @@ describe('the target (D-31, S036)', () => {
     const mean = windows.reduce((sum, count) => sum + count, 0) / windows.length
     expect(mean).toBeGreaterThan(0.95 * Number(PROOFS_PER_WINDOW))
     expect(mean).toBeLessThan(1.05 * Number(PROOFS_PER_WINDOW))
-    // e^−9 = 0.01 %: one of 8000 expected.
+    // A window is empty with probability e^−9 ≈ 0.01 %, or about one in 8,000.
     expect(windows.filter(count => count === 0).length).toBeLessThan(3)
   })
 
-  it('never leaves fewer than six proofs a window from all that is registered, and derives itself where nothing is remembered', () => {
+  it('admits at least six proofs per window, and uses the initial difficulty if none is stored', () => {
     expect(effectiveDifficulty(0n, 300n)).toBe(34n)
     expect(effectiveDifficulty(40n, 300n)).toBe(40n)
     expect(effectiveDifficulty(U64, 300n)).toBe(50n)
@@ -77,8 +77,8 @@ describe('the target (D-31, S036)', () => {
   })
 })
 
-describe('the place of a score in its window', () => {
-  it('three proofs are expected in a slot, whatever the size of the network', () => {
+describe('scorePositionPermille', () => {
+  it('puts three proofs in the first slot on average, at any network size', () => {
     for (const leaves of [16, 100, 1000]) {
       let below = 0
       const windows = 20_000 / leaves
@@ -87,14 +87,14 @@ describe('the place of a score in its window', () => {
     }
   })
 
-  it('is exact where doubles are not, up to the largest network', () => {
+  it('is exact beyond double precision, up to the largest network', () => {
     expect(expectedPlace(0n, 1n << 37n, 0)).toBe(0)
     expect(expectedPlace(MAX, 1n << 37n, 0)).toBe(Math.floor((1000 * 2 ** 37 - 1) / 3))
     expect(expectedPlace(1n << 255n, 6n, 0)).toBe(1000)
     expect(expectedPlace((1n << 255n) - 1n, 6n, 0)).toBe(999)
   })
 
-  it('keeps the order of the scores', () => {
+  it('preserves the order of scores', () => {
     fc.assert(
       fc.property(score256, score256, fc.bigInt({ min: 1n, max: 1n << 37n }), fc.nat(5000), (a, b, leaves, window) => {
         const [low, high] = a < b ? [a, b] : [b, a]
@@ -104,8 +104,8 @@ describe('the place of a score in its window', () => {
   })
 })
 
-describe('F-40: nothing can stall it', () => {
-  it('target and rank are halved in what they ask after each 20 windows', () => {
+describe('easing after empty windows', () => {
+  it('doubles the target and halves the position every 20 windows', () => {
     expect(targetOf(64n, EASE_AFTER_WINDOWS - 1)).toBe(MAX / 64n)
     expect(targetOf(64n, EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 2n)
     expect(targetOf(64n, 5 * EASE_AFTER_WINDOWS)).toBe((MAX / 64n) * 32n)
@@ -114,7 +114,7 @@ describe('F-40: nothing can stall it', () => {
     expect(expectedPlace(1n << 255n, 64n, 0xffff_ffff)).toBe(166)
   })
 
-  it('any score of any leaf counts once the leaves have been halved away: at most 38 · 20 windows after the parent', () => {
+  it('accepts any score in the first slot at most 38 · 20 windows after the parent', () => {
     fc.assert(
       fc.property(score256, u64, fc.bigInt({ min: 1n, max: 1n << 37n }), (score, remembered, leaves) => {
         const window = EASE_AFTER_WINDOWS * leaves.toString(2).length
@@ -125,14 +125,15 @@ describe('F-40: nothing can stall it', () => {
     )
   })
 
-  it('a window four billion windows later costs no more than the first', () => {
+  it('keeps the target within 512 bits after four billion windows', () => {
     expect(targetOf(U64, 0xffff_ffff).toString(2).length).toBeLessThanOrEqual(512)
   })
 })
 
-describe('the adjustment (D-31)', () => {
+describe('retarget', () => {
   it.each([
-    // difficulty, expected, actual, next
+    // Each row holds the difficulty, expected duration, actual duration, next difficulty and a
+    // reason.
     [100n, 1000n, 1000n, 100n, 'on time'],
     [100n, 1000n, 2000n, 88n, 'twice as slow: 100 → 50, a quarter of the way, 87.5 rounded'],
     [100n, 1000n, 500n, 125n, 'twice as fast: 100 → 200, a quarter of the way'],
@@ -144,29 +145,29 @@ describe('the adjustment (D-31)', () => {
     [(1n << 63n) + 1n, 3n, 2n, 10_376_293_541_461_622_785n, 'nine eighths of it'],
     [U64, 2n, 1n, U64, 'no overflow'],
     [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'down from the largest: seven eighths']
-  ])('%i, %i ms expected, %i ms seen: %i (%#)', (difficulty, expected, actual, next, why) => {
+  ])('adjusts difficulty %i with %i ms expected and %i ms measured to %i (%#)', (difficulty, expected, actual, next, why) => {
     expect(retarget(difficulty, expected, actual), why).toBe(next)
   })
 
-  it('is the damped value to the nearest integer, within u64, for all inputs', () => {
+  it('returns the damped value rounded to the nearest integer and clamped to a u64, for all inputs', () => {
     fc.assert(
       fc.property(u64, fc.bigInt({ min: 1n, max: 1n << 50n }), fc.bigInt({ min: 1n, max: 1n << 53n }), (difficulty, expected, actual) => {
         const next = retarget(difficulty, expected, actual)
-        // Four times the exact value, times `actual`.
+        // The exact result multiplied by 4 · `actual`.
         const exact = difficulty * ((DAMPING - 1n) * actual + expected)
         const bounded = next === U64 || next === 1n
         const error = next * DAMPING * actual - exact
         expect(bounded || (2n * error <= DAMPING * actual && -2n * error <= DAMPING * actual)).toBe(true)
         expect(next >= 1n && next <= U64).toBe(true)
-        // A quarter of the way down at most.
+        // One adjustment lowers the difficulty by at most a quarter.
         expect(4n * next + 2n >= 3n * difficulty || next === U64).toBe(true)
       })
     )
   })
 
-  it('lets more proofs count where most of the space sleeps, until nothing but the slots holds up a block', () => {
+  it('lowers the difficulty when most of the space is offline, until only the slot wait delays blocks', () => {
     const [interval, slot, slots, leaves, awake] = [10_000, 1200, 9, 3000n, 600]
-    // The lowest of n uniform scores, drawn from a hash.
+    // Samples the lowest of n uniform scores from a hash.
     let draws = 0
     const lowest = () => {
       const u = Number(scoreAt(draws++) >> 204n) / 2 ** 52
@@ -189,7 +190,7 @@ describe('the adjustment (D-31)', () => {
       paces.push(elapsed / RETARGET_BLOCKS)
     }
     const mean = (some: readonly number[]) => some.reduce((sum, pace) => sum + pace, 0) / some.length
-    // 0.6 waking proofs a slot: the best has to wait for 1/(e^0.6 − 1) = 1.22 slots.
+    // With 0.6 online proofs per slot, the best proof waits 1/(e^0.6 − 1) = 1.22 slots on average.
     expect(mean(paces.slice(0, 3)), 'two proofs a window at first').toBeGreaterThan(12_000)
     expect(Math.abs(mean(paces.slice(30)) / (interval + 1.22 * slot) - 1)).toBeLessThan(0.01)
   })

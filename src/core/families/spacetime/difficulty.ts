@@ -1,41 +1,63 @@
 /**
- * How rare a proof has to be, in integers only. Difficulty d: one leaf in d has a score under the target ⌊(2²⁵⁶ − 1) / d⌋ on average.
+ * Computes spacetime's difficulty, targets and score positions, using only integers. At difficulty
+ * d, one leaf in d on average scores below the target ⌊(2²⁵⁶ − 1) / d⌋.
  *
- * Two things decide about a score. How many better ones there should be, score · leaves / 2²⁵⁶, says which slot of a window it belongs to: three for each slot, whatever the
- * size of the network, because n uniform scores have n · 3/n of them below 3/n. The target decides which scores count at all. With n leaves and difficulty d a window stays
- * empty with probability e^(−n/d).
+ * A score is assessed in two ways:
+ * - The expected number of better scores, score · leaves / 2²⁵⁶, determines its slot in the window.
+ *   Each slot covers three expected scores at any network size, because on average 3 of n uniform
+ *   scores are below 3/n.
+ * - The target determines whether the score counts at all. With n leaves and difficulty d, a window
+ *   is empty with probability e^(−n/d).
  */
 import { ContainerType, UintBigintType, UintNumberType } from '../../ssz'
 import type { ValueOf } from '../../ssz'
 
-/** A new difficulty after so many blocks. */
+/** Blocks between difficulty adjustments. */
 export const RETARGET_BLOCKS = 100
-/** One adjustment goes this fraction of the way to what the last period asks for. */
+/** Each adjustment moves 1/DAMPING of the way to the difficulty that the last period suggests. */
 export const DAMPING = 4n
 /**
- * Proofs that a slot is expected to have. With one, more than a third of all slots would be nobody's, and a sleeping owner would cost as much; with three it is one in twenty.
+ * Expected proofs per slot. With one, more than a third of all slots would be empty, and an offline
+ * owner would be similarly costly. With three, one slot in twenty is empty.
  */
 const PROOFS_PER_SLOT = 3n
-/** Proofs under the target that a full window is expected to have at first: three slots' worth. */
+/**
+ * Expected proofs below the target per window at the initial difficulty. This fills three slots.
+ */
 export const PROOFS_PER_WINDOW = 9n
-/** No adjustment leaves fewer than these: one window in e⁶ = 400 is empty then. */
+/**
+ * The difficulty is capped so that a window expects at least this many proofs. At the cap, one
+ * window in e⁶ ≈ 400 is empty.
+ */
 const LEAST_PROOFS_PER_WINDOW = 6n
-/** Leaves of the largest owner count for at most so many times what all others have together: it may sleep, or have none of them. */
+/**
+ * The largest owner's leaves count up to this multiple of all other owners' leaves combined,
+ * because that owner may be offline or may not really store them.
+ */
 const MAX_LARGEST_SHARE = 2
-/** After so many empty windows, and so many again, scores count double: nothing stalls for ever. */
+/**
+ * After each run of this many empty windows, the target doubles and score positions halve, so that
+ * the chain cannot stall permanently.
+ */
 export const EASE_AFTER_WINDOWS = 20
-/** Difficulty is a u64. */
+/** The highest difficulty, because it is stored as a u64. */
 const MAX_DIFFICULTY = (1n << 64n) - 1n
-/** Scores are 256 bits. */
+/** Bits in a score, which is a SHA-256 hash. */
 const SCORE_BITS = 256n
 const MAX_SCORE = (1n << SCORE_BITS) - 1n
-/** Places are computed in thousandths of a slot, so that the better of two proofs can speak earlier. */
+/**
+ * Score positions are measured in thousandths of a slot, so that the better of two proofs for one
+ * slot can be proposed earlier.
+ */
 export const MILLI = 1000
 
-/** What the family remembers. Difficulty 0: there has been no plot to derive one from. The period is what the next adjustment looks back on. */
+/**
+ * The state that spacetime carries from block to block. A difficulty of 0 means that no plot has
+ * counted yet. The period is the span that the next adjustment measures.
+ */
 export const SpaceMemory = new ContainerType({
   difficulty: new UintBigintType(8),
-  /** Timestamp and height of the block after which the period began, ms since 1970. */
+  /** Timestamp (Unix milliseconds) and height of the block after which the period started. */
   periodStart: new UintBigintType(8),
   periodStartHeight: new UintNumberType(4)
 })
@@ -46,9 +68,10 @@ function atLeastOne(value: bigint): bigint {
 }
 
 /**
- * The leaves that scores are measured by. A window has room for a few slots only, so where most of the leaves are one owner's, and that owner sleeps or never had them, the
- * proofs of all others would lie behind its end.
- * @param owners leaves of each owner
+ * Returns the leaf count against which scores are measured, with the largest owner's share capped.
+ * A window has only a few slots. Without the cap, a dominant owner that is offline or never stored
+ * its leaves would push all other proofs past the end of the window.
+ * @param owners the number of leaves of each owner
  */
 export function expectedLeaves(owners: Iterable<number>): bigint {
   let total = 0
@@ -65,14 +88,18 @@ function difficultyFor(leaves: bigint, proofs: bigint): bigint {
   return (leaves + proofs - 1n) / proofs
 }
 
-/** From what is registered, so that a first block does not wait for adjustments. 0 without leaves. */
+/**
+ * Derives the first difficulty from the leaf count, so that the first blocks do not wait for
+ * adjustments. Returns 0 if there are no leaves.
+ */
 export function initialDifficulty(leaves: bigint): bigint {
   return difficultyFor(leaves, PROOFS_PER_WINDOW)
 }
 
 /**
- * What a block has to meet: never fewer than six proofs a window from all that is registered, so that a network from which most of the space has gone is not held
- * up until hundreds of blocks have been adjusted to.
+ * Returns the difficulty that a block must meet. The stored difficulty is capped so that a window
+ * expects at least six proofs from the current leaves. Otherwise a network that lost most of its
+ * space would stay slow for hundreds of blocks.
  */
 export function effectiveDifficulty(remembered: bigint, leaves: bigint): bigint {
   const difficulty = remembered === 0n ? initialDifficulty(leaves) : remembered
@@ -81,8 +108,10 @@ export function effectiveDifficulty(remembered: bigint, leaves: bigint): bigint 
 }
 
 /**
- * d + (d · expected / actual − d) / DAMPING in one division, rounded to the nearest, so that small difficulties move, too.
- * @param expectedMs what the period should have lasted. @param actualMs what it lasted
+ * Returns the adjusted difficulty, d + (d · expected / actual − d) / DAMPING. It uses a single
+ * division and rounds to the nearest integer, so that small difficulties also change.
+ * @param expectedMs the target duration of the period
+ * @param actualMs the actual duration of the period
  */
 export function retarget(difficulty: bigint, expectedMs: bigint, actualMs: bigint): bigint {
   const actual = atLeastOne(actualMs)
@@ -92,32 +121,39 @@ export function retarget(difficulty: bigint, expectedMs: bigint, actualMs: bigin
 }
 
 /**
- * How long the blocks between two adjustments should take, ms. None follows within less than an interval, and the best of all scores misses the first slot once in e³ = 20 times:
- * that is 1/19 of a slot on average. What is asked for is a little slower, 1/16, which leaves some seven proofs in a window of nine slots.
+ * Returns the target duration of the blocks between two adjustments, in milliseconds. Every block
+ * takes at least one interval. The best score also misses the first slot once in e³ ≈ 20 times,
+ * which adds 1/19 of a slot on average. The target allows slightly more, 1/16 of a slot, which
+ * leaves about seven proofs in a nine-slot window.
  */
 export function expectedPeriod(blockIntervalMs: number, slotMs: number): bigint {
   return BigInt(RETARGET_BLOCKS) * BigInt(blockIntervalMs) + (BigInt(RETARGET_BLOCKS) * BigInt(slotMs)) / 16n
 }
 
-/** How many times the demands of this window are halved; after as many as a score has bits nothing is left of them. @param window empty windows since the parent */
+/**
+ * Returns how many times the requirements are halved in this window. The result is capped at the
+ * bit length of a score, at which point every score passes.
+ * @param window the number of empty windows since the parent
+ */
 function easing(window: number): bigint {
   return BigInt(Math.min(Number(SCORE_BITS), Math.floor(window / EASE_AFTER_WINDOWS)))
 }
 
-/** A score counts in this window when it is below this. */
+/** Returns the value that a score must be below to count in this window. */
 export function targetOf(difficulty: bigint, window: number): bigint {
   return (MAX_SCORE / difficulty) << easing(window)
 }
 
 /**
- * Where a score stands in its window, in thousandths of a slot. It eases with the target; otherwise a network in which most of the space sleeps would have its few waking proofs
- * fall behind the end of every window.
+ * Returns a score's position in its window, in thousandths of a slot. Positions ease together with
+ * the target. Otherwise, if most of the space were offline, the few remaining proofs would fall
+ * past the end of every window.
  */
 export function expectedPlace(score: bigint, leaves: bigint, window: number): number {
   return Number((score * atLeastOne(leaves >> easing(window)) * BigInt(MILLI)) / (PROOFS_PER_SLOT << SCORE_BITS))
 }
 
-/** A score's bytes as the number that is compared, big-endian. */
+/** Reads a score as a big-endian integer for comparison. */
 export function scoreNumber(score: Uint8Array): bigint {
   let value = 0n
   for (const byte of score) value = (value << 8n) | BigInt(byte)

@@ -21,15 +21,15 @@ function plotting(network: TestNetwork, nonce: number): Transaction {
   return signTransaction(network.networkId, { kind: TX_PLOT, sender: newcomer.publicKey, nonce, fee: 0n, payload }, newcomer)
 }
 
-/** The best block on this parent, executed anew as another node would. */
+/** Adds the best block on this parent and re-executes it, as another node would. */
 function next(network: TestNetwork, parent: BlockEntry, transactions: Transaction[]): BlockEntry {
   const entry = addBlock(network.tree, makeBlock(network, parent, { transactions }))
   expect(network.tree.stateOf(entry)).not.toBeNull()
   return entry
 }
 
-describe('S001–S006, S049: from a registration to a block', () => {
-  it('a newcomer registers, plots, waits 32 blocks, and then makes blocks and votes by its space', () => {
+describe('plot lifecycle from registration to block', () => {
+  it('lets a newcomer register a plot, wait 32 blocks, and then propose and vote in proportion to its space', () => {
     const network = createSpaceNetwork([64, 64], { membership: MEMBERSHIP_SPACE, minCommittee: 1, heartbeatTtl: 1000 })
     network.signers.push(newcomer)
     let parent = network.tree.final
@@ -41,16 +41,17 @@ describe('S001–S006, S049: from a registration to a block', () => {
       if (height === 34)
         expect(network.rules.familyOf(parent.state!).turnOf(parent.state!, newcomer.publicKey, clockOn(parent))!.claim.length).toBeGreaterThan(0)
     }
-    // Two thirds of the leaves are its own from height 35 on.
+    // From height 35 the newcomer owns two thirds of the leaves.
     expect(made[0]).toBeGreaterThanOrEqual(35)
     expect(made.length).toBeGreaterThan(4)
     expect(claimIn(parent.header.claim)!.plot).toBeLessThan(3)
-    // Weight one for 64 leaves, up to twice the median: 2 of 4. Old enough at height 19, so decided at 20 and in force three epochs later.
+    // Weight is one per 64 leaves, capped at twice the median, which gives 2 of 4. The plot is old
+    // enough at height 19, so the set is decided at 20 and takes effect three epochs later.
     expect(parent.state!.currentSet.weights.get(toHex(newcomer.publicKey))).toBe(2)
     expect(parent.state!.currentSet.total).toBe(4)
   })
 
-  it('a plot cannot be registered twice for twice the chance', () => {
+  it('rejects a second registration of the same plot', () => {
     const network = createSpaceNetwork([64])
     network.signers.push(newcomer)
     const first = next(network, network.tree.final, [compose.register(network.networkId, newcomer, 'Nina'), plotting(network, 1)])
@@ -60,7 +61,7 @@ describe('S001–S006, S049: from a registration to a block', () => {
     expect(second.state!.plots()).toHaveLength(2)
   })
 
-  it('one owner who registers the largest plot and has none of it does not hold up the others', () => {
+  it('keeps producing blocks when one owner registers a maximum-size plot that it does not store', () => {
     const plots = Array.from({ length: 8 }, (_, i) => plotOf(signerAt(i).publicKey, i, LEAVES))
     const network = createSpaceNetwork(
       plots.map(() => LEAVES),
@@ -68,7 +69,8 @@ describe('S001–S006, S049: from a registration to a block', () => {
     )
     const blocks = 30
     const { timestamp } = grow(network, blocks).header
-    // 18 s on average until the difficulty is adjusted; it would be minutes.
+    // Blocks take 18 s on average until the difficulty is adjusted. Without the cap on the largest
+    // owner they would take minutes.
     expect((timestamp - TEST_TIME) / blocks).toBeLessThan(30_000)
   })
 })

@@ -18,8 +18,8 @@ const seed = taggedHash('test-plot', u32le(0))
 const challengeAt = (number: number) => taggedHash('challenge', new Uint8Array(32), u32le(number), u32le(0))
 const every = (count: number) => Array.from({ length: count }, (_, i) => i)
 
-describe('S049, F-45: leaves belong to their owner', () => {
-  it('leaf i is the tagged SHA-256 of owner, seed and i (D-32)', () => {
+describe('plot leaves', () => {
+  it('computes leaf i as the tagged SHA-256 of owner, seed and i', () => {
     for (const index of [0, 1, 255, 2 ** 21 - 1]) {
       const number = Buffer.alloc(4)
       number.writeUInt32LE(index)
@@ -29,27 +29,27 @@ describe('S049, F-45: leaves belong to their owner', () => {
     }
   })
 
-  it('another owner, another seed or another number is another leaf', () => {
+  it('gives a different leaf for a different owner, seed or index', () => {
     const leaves = [plotLeaf(owner, seed, 0), plotLeaf(other, seed, 0), plotLeaf(owner, other, 0), plotLeaf(owner, seed, 1), plotLeaf(seed, owner, 0)]
     expect(new Set(leaves.map(toHex)).size).toBe(leaves.length)
   })
 
-  it.each([2, 16, 256])('the root that is registered is the root of the plot in memory, %i leaves', leaves => {
+  it.each([2, 16, 256])('computes the same root with plotRoot as with createPlot for %i leaves', leaves => {
     const plot = createPlot(owner, seed, leaves)
     expect(plotRoot(owner, seed, leaves)).toEqual(plot.root)
     expect(plotRoot(other, seed, leaves)).not.toEqual(plot.root)
     expect(plot.values).toHaveLength(32 * leaves)
   })
 
-  it('a plot of a number of leaves that is no power of two is a bug of the caller', () => {
+  it('throws if the number of leaves is not a power of two', () => {
     expect(() => createPlot(owner, seed, 12)).toThrow('power of two')
   })
 })
 
-describe('proofs', () => {
+describe('plot proofs', () => {
   const plot = createPlot(owner, seed, 64)
 
-  it('S044: the score is SHA-256 of challenge and leaf', () => {
+  it('computes the score as the SHA-256 of the challenge and the leaf', () => {
     const leaf = plotLeaf(owner, seed, 7)
     expect(toHex(scoreOf(challengeAt(3), leaf))).toBe(createHash('sha256').update(challengeAt(3)).update(leaf).digest('hex'))
     expect(toHex(scoreOf(new Uint8Array(32), new Uint8Array(32))), 'a vector of others: SHA-256 of 64 zero bytes').toBe(
@@ -57,7 +57,7 @@ describe('proofs', () => {
     )
   })
 
-  it('S035, S045: the lowest score wins, and its path leads to the root', () => {
+  it('returns the lowest score with a path that leads to the root', () => {
     fc.assert(
       fc.property(fc.nat(), number => {
         const challenge = challengeAt(number % 2 ** 32)
@@ -71,12 +71,12 @@ describe('proofs', () => {
     )
   })
 
-  it('who reads nothing finds nothing', () => {
+  it('returns null for an empty range', () => {
     expect(bestProof(plot, challengeAt(0), { start: 0, count: 0 })).toBeNull()
   })
 })
 
-describe('S042, D-33: what a miner reads', () => {
+describe('sampling strategies', () => {
   const root = plotRoot(owner, seed, 64)
   const leavesIn = (reading: Reading, leaves: number) => runsOf(reading, leaves).flatMap(({ start, count }) => every(count).map(i => start + i))
   const read = (sampling: Sampling, number: number, leaves = 64) => leavesIn(readingOf(sampling, root, leaves, challengeAt(number)), leaves)
@@ -88,11 +88,11 @@ describe('S042, D-33: what a miner reads', () => {
     { kind: 'adaptive', difficulty: 5n, proofs: 3 }
   ]
 
-  it('full reads every leaf once', () => {
+  it('full: reads every leaf once', () => {
     expect(read({ kind: 'full' }, 0)).toEqual(every(64))
   })
 
-  it.each(STRATEGIES)('$kind: leaves of the plot, none twice, the same for the same challenge', sampling => {
+  it.each(STRATEGIES)('$kind: reads distinct leaves of the plot, and the same ones for the same challenge', sampling => {
     for (let number = 0; number < 200; number++) {
       const leaves = read(sampling, number)
       expect(distinct(leaves)).toBe(true)
@@ -101,45 +101,47 @@ describe('S042, D-33: what a miner reads', () => {
     }
   })
 
-  it('sample and adaptive read as many as they say, and never more than there are', () => {
+  it('sample and adaptive: read the requested number of leaves, capped at the plot size', () => {
     expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
     expect(read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1), 'S090: a target that is hard to meet takes all').toHaveLength(64)
   })
 
-  it('a sample is a run of neighbours', () => {
+  it('sample: reads consecutive leaves', () => {
     const leaves = read({ kind: 'sample', leaves: 16 }, 5)
     for (let i = 1; i < leaves.length; i++) expect(leaves[i]).toBe((leaves[i - 1]! + 1) % 64)
   })
 
-  it('a filter of k bits lets one challenge in 2^k through, and then the whole plot is read', () => {
+  it('filter: reads the whole plot for one challenge in 2^k, and nothing otherwise', () => {
     const sizes = every(4000).map(number => read({ kind: 'filter', zeroBits: 3 }, number).length)
     const passed = sizes.filter(size => size > 0)
     expect(new Set(passed)).toEqual(new Set([64]))
-    // 500 expected, standard deviation 21.
+    // The expected count is 500, with a standard deviation of 21.
     expect(passed.length).toBeGreaterThan(400)
     expect(passed.length).toBeLessThan(600)
     expect(read({ kind: 'filter', zeroBits: 0 }, 0)).toHaveLength(64)
   })
 
   it.each([{ kind: 'sample', leaves: 4 } as const])(
-    'F-47: over many challenges a $kind reads every leaf about equally often, whereas even steps read the same for ever',
+    '$kind: reads every leaf about equally often over many challenges, unlike a fixed stride',
     sampling => {
       const times = every(64).map(() => 0)
       for (let number = 0; number < 4000; number++) for (const leaf of read(sampling, number)) times[leaf]!++
-      // 250 each expected. χ² with 63 degrees of freedom exceeds 103.4 with probability 0.001; readings of one challenge are not independent, hence the margin.
+      // Each leaf is expected 250 times. χ² with 63 degrees of freedom exceeds 103.4 with
+      // probability 0.001. The bound is higher because the reads for one challenge are not
+      // independent.
       expect(times.reduce((sum, count) => sum + (count - 250) ** 2 / 250, 0)).toBeLessThan(130)
       const evenSteps = new Set(every(4000).flatMap(() => every(4).map(i => (i * 64) / 4)))
       expect(evenSteps.size).toBe(4)
     }
   )
 
-  it('two plots of one owner are not read at the same places', () => {
+  it('reads different ranges of two plots with the same owner', () => {
     const again = readingOf({ kind: 'sample', leaves: 10 }, plotRoot(owner, other, 64), 64, challengeAt(0))
     expect(again).not.toEqual(readingOf({ kind: 'sample', leaves: 10 }, root, 64, challengeAt(0)))
   })
 
-  it('a sample finds the best of what it read', () => {
+  it('finds the best score within the sampled range', () => {
     const plot = createPlot(owner, seed, 64)
     const reading = readingOf({ kind: 'sample', leaves: 8 }, plot.root, 64, challengeAt(9))
     const found = bestScore(plot, challengeAt(9), reading)!

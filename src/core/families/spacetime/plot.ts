@@ -1,6 +1,7 @@
 /**
- * Plots: leaves that only their owner can use, under a Merkle root that the chain knows. Leaf i = H("plot-leaf", owner, seed, i); the owner's key is in it, so
- * a proof from somebody else's leaf does not verify.
+ * Builds and scans plots in memory. A plot is a set of leaves under a Merkle root that is
+ * registered on the chain. Leaf i derives from H("plot-leaf", owner, seed, i). Because this
+ * includes the owner's key, a proof from another owner's leaf does not verify.
  */
 import { HASH_BYTES } from '../../crypto/hash'
 import { merklePath, merkleRoot, merkleTree, rootOf } from '../../merkle'
@@ -13,22 +14,28 @@ import { lookThrough } from '../../pages/scan'
 import { runsOf } from './reading'
 import type { Reading } from './reading'
 
-/** A plot in memory: its leaves for scanning, and the tree above them for proofs. At most 96 bytes a leaf. */
+/**
+ * A plot in memory, with its leaves for scanning and its Merkle tree for proofs. It takes at most
+ * 96 bytes per leaf.
+ */
 export interface PlotTree {
   readonly leaves: number
   readonly leavesPerValue: number
   readonly root: Uint8Array
-  /** Leaf i at byte 32·i. */
+  /** The concatenated leaves. Leaf i starts at byte 32 · i. */
   readonly values: Uint8Array
   readonly tree: MerkleTree
 }
 
-/** What is registered. @param leaves a power of two */
+/**
+ * Returns the Merkle root with which a plot is registered.
+ * @param leaves must be a power of two
+ */
 export function plotRoot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): Uint8Array {
   return leafFunction === PAGE_FUNCTION ? createPlot(owner, seed, leaves, leafFunction).root : merkleRoot(leaves, leafReader(owner, seed))
 }
 
-/** @param leaves a power of two, and with the second function at least a page */
+/** @param leaves must be a power of two, and at least one page with PAGE_FUNCTION */
 export function createPlot(owner: Uint8Array, seed: Uint8Array, leaves: number, leafFunction = LEAF_FUNCTION): PlotTree {
   const values = leafFunction === PAGE_FUNCTION ? wholePlot(owner, seed, leaves / PAGE_LEAVES) : leavesFrom(owner, seed, 0, leaves)
   const perValue = leavesPerValue(leafFunction)
@@ -37,13 +44,16 @@ export function createPlot(owner: Uint8Array, seed: Uint8Array, leaves: number, 
   return { leaves, leavesPerValue: perValue, root: rootOf(tree), values, tree }
 }
 
-/** A leaf and what it scored; the lower the better, as a big-endian number. */
+/** A leaf and its score. Scores compare as big-endian integers, and lower is better. */
 export interface LeafScore {
   leaf: number
   score: Uint8Array
 }
 
-/** What a challenge asks for, one leaf after another as a disk would have it: all leaves, or one of each page. */
+/**
+ * Returns the leaves that a challenge covers, concatenated as they would be on disk. These are all
+ * leaves if `column` is null, and otherwise one leaf per page.
+ */
 function askedOf({ values, leaves }: PlotTree, column: number | null): Uint8Array {
   if (column === null) return values
   const run = new Uint8Array((leaves / PAGE_LEAVES) * HASH_BYTES)
@@ -52,10 +62,11 @@ function askedOf({ values, leaves }: PlotTree, column: number | null): Uint8Arra
 }
 
 /**
- * The lowest score.
- * @param reading which leaves are looked at; all unless told
- * @param column the one leaf of each eight that the challenge asks for; then `reading` is about those. Null: it asks for all
- * @returns null when none is read
+ * Finds the leaf with the lowest score.
+ * @param range the leaves to scan; defaults to all
+ * @param column which of each page's eight leaves the challenge covers, or null for all leaves.
+ *   With a column, `range` indexes only the covered leaves.
+ * @returns null if the range is empty
  */
 export function bestScore(plot: PlotTree, challenge: Uint8Array, reading?: Reading, column: number | null = null): LeafScore | null {
   const asked = askedOf(plot, column)
@@ -69,12 +80,15 @@ export function bestScore(plot: PlotTree, challenge: Uint8Array, reading?: Readi
   return best
 }
 
-/** The pages that show how much space there is. */
+/**
+ * Returns the indices of the pages whose challenged leaf qualifies as a share. Shares prove how
+ * much space a plot holds.
+ */
 export function sharesIn(plot: PlotTree, challenge: Uint8Array, difficulty: number): number[] {
   return lookThrough(challenge, askedOf(plot, columnOf(challenge, plot.root)), null, difficulty).shares
 }
 
-/** The best leaf with the path that proves it. */
+/** Returns the best leaf together with its Merkle path. */
 export function bestProof(
   plot: PlotTree,
   challenge: Uint8Array,

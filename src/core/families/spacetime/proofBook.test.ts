@@ -13,7 +13,7 @@ const plotAt = (number: number, leaves: number, root: Uint8Array) => ({
 const challenge = new Uint8Array(32).fill(1)
 const [small, large] = [plotAt(3, 256, plotRoot(owner, plotSeedAt(3), 256, PAGE_FUNCTION)), plotAt(1, 1 << 20, new Uint8Array(32).fill(9))]
 
-it('what plots show: small ones at once, those on a disk when they have answered, all in the order of the register', () => {
+it('returns shares of small plots immediately and of plots on disk once the miner answers, sorted by plot index', () => {
   const book = new ProofBook()
   const own = Array.from({ length: 32 }, (_, page) => ({ plot: 3, page }))
   expect(book.shares([small], challenge, 256, true)).toEqual(own)

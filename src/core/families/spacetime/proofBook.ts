@@ -1,4 +1,7 @@
-/** What a miner has found elsewhere, beside what a node finds in its own small plots. */
+/**
+ * Caches a miner's answers from plots on disk and merges them with the proofs that the node finds
+ * in its own small in-memory plots.
+ */
 import { compareBytes, equalBytes, hexOf } from '../../bytes'
 import { GenerationMap } from '../../crypto/generationMap'
 import type { SharesPayload } from '../../schema'
@@ -7,7 +10,7 @@ import { sharesIn } from './plot'
 import { memoryProofs, plotMemory, scannable } from './proofSource'
 import type { FoundProof, NumberedPlot, ProofSource } from './proofSource'
 
-/** An answer of a plot with this root. */
+/** A proof that a miner found in the plot with this root. */
 export interface OutsideProof {
   root: Uint8Array
   leaf: number
@@ -15,13 +18,19 @@ export interface OutsideProof {
   siblings: Uint8Array[]
 }
 
-/** What the plots of a disk have said to one challenge: the best leaf, and the pages that show how much space there is. */
+/**
+ * A miner's answer to one challenge from its plots on disk: the best proof, and the pages that
+ * qualify as shares.
+ */
 export interface OutsideAnswer {
   proof: OutsideProof | null
   shares: readonly { root: Uint8Array; pages: readonly number[] }[]
 }
 
-/** Challenges whose answers are remembered: those of some heights with a few windows each. */
+/**
+ * Number of challenges whose answers are cached. This covers several heights with a few windows
+ * each.
+ */
 const KEPT_ANSWERS = 64
 
 export class ProofBook {
@@ -46,16 +55,17 @@ export class ProofBook {
     this.source.version++
   }
 
-  /** Whether plots on a disk have said what they have to say. */
+  /** Returns whether the miner has answered this challenge. */
   answered(challenge: Uint8Array): boolean {
     return this.#found.get(hexOf(challenge)) !== undefined
   }
 
   /**
-   * What these plots show of their space, in the order that the chain wants.
-   * @param plots of one owner
-   * @param waits for plots on a disk: an agent has one word a height
-   * @returns null while they have not answered
+   * Returns the shares of these plots, sorted by plot and page as the chain requires.
+   * @param plots the plots of one owner
+   * @param waitForMiner whether to wait for plots on disk, because an agent can submit shares only
+   *   once per height
+   * @returns null while waiting for the miner's answer
    */
   shares(plots: readonly NumberedPlot[], challenge: Uint8Array, difficulty: number, waits: boolean): SharesPayload['shares'] | null {
     const pages = plots.filter(({ plot }) => plot.leafFunction === PAGE_FUNCTION)
@@ -64,7 +74,7 @@ export class ProofBook {
     if (waits && outside === undefined && small.length < pages.length) return null
     const found = pages.flatMap(({ number, plot }) => {
       const kept = small.some(other => other.number === number) ? this.#treeOf(plot) : null
-      // Under a made-up root there is nothing to show.
+      // A plot registered with a false root yields no shares.
       if (kept !== null) return equalBytes(kept.root, plot.root) ? sharesIn(kept, challenge, difficulty).map(page => ({ plot: number, page })) : []
       return (outside?.shares.find(({ root }) => equalBytes(root, plot.root))?.pages ?? []).map(page => ({ plot: number, page }))
     })

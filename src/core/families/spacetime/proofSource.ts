@@ -1,4 +1,7 @@
-/** Where a node's proofs come from. Here: small plots, computed anew in memory. A miner with plots on disk is another source behind the same function. */
+/**
+ * Defines the source of a node's proofs of space, and implements it for small plots that are
+ * recomputed in memory. A miner with plots on disk supplies proofs through the same interface.
+ */
 import { compareBytes, equalBytes, toHex } from '../../bytes'
 import type { Plot } from '../../schema'
 import { bestProof, createPlot } from './plot'
@@ -7,46 +10,66 @@ import { sampleOf } from './reading'
 import { LEAF_FUNCTION, PAGE_FUNCTION, PAGE_LEAVES } from '../../space'
 import { columnOf } from '../../pages/question'
 
-/** Leaves of one owner that are scanned in the node's own thread: some 0.2 s per challenge on a slow machine. Whoever has more needs a miner. */
+/**
+ * Maximum leaves per owner that the node scans on its own thread, which takes about 0.2 s per
+ * challenge on a slow machine. Larger plots need a miner.
+ */
 export const MAX_SCANNED_LEAVES = 1 << 16
-/** Those whose pages are computed in the node's own thread when they are needed first: some 50 ms. */
+/**
+ * Maximum leaves of page-based plots that the node computes on its own thread on first use, which
+ * takes about 50 ms.
+ */
 const MAX_STIRRED_LEAVES = 1 << 12
-/** Leaves of all plots that are kept in memory, 96 bytes each: those of four such owners. */
+/**
+ * Maximum leaves cached in memory across all plots, at 96 bytes each. This fits four owners at the
+ * scan limit.
+ */
 const MAX_KEPT_LEAVES = 4 * MAX_SCANNED_LEAVES
 
-/** A registered plot and its place in the state's list. */
+/** A registered plot and its index in the state's plot list. */
 export interface NumberedPlot {
   readonly number: number
   readonly plot: Plot
 }
 
-/** A leaf with its way to the registered root. It need not be the best one, and it is checked like anybody's. */
+/**
+ * A leaf with its Merkle path to the registered root. It need not be the best leaf, and the node
+ * verifies it like any other proof.
+ */
 export interface FoundProof {
-  /** Place of the plot in the state's list. */
+  /** Index of the plot in the state's plot list. */
   plot: number
   leaf: number
-  /** As its finder says. */
+  /** The score as reported by the source, not yet verified. */
   score: Uint8Array
   siblings: Uint8Array[]
 }
 
-/** A question to plots. `columns`: it asks each for one leaf of every eight. */
+/**
+ * A challenge for plots to answer. If `columns` is true, it covers only one of the eight leaves in
+ * each page.
+ */
 export interface Challenge {
   readonly bytes: Uint8Array
   readonly columns: boolean
 }
 
 /**
- * @param plots those of one owner that count
- * @param leaves how many leaves may be read in the caller's thread. @returns the best proof that is known for the challenge, or null
+ * Finds proofs of space for a challenge.
+ * @param plots the counted plots of one owner
+ * @param leaves maximum number of leaves to read on the caller's thread
+ * @returns the best known proof for the challenge, or null
  */
 export interface ProofSource {
   (plots: readonly NumberedPlot[], challenge: Challenge, leaves: number): FoundProof | null
-  /** Grows when there may be an answer that was not there before. */
+  /** Increases whenever a new answer may be available. */
   version: number
 }
 
-/** Plots by owner and seed, the oldest dropped first. */
+/**
+ * Returns a function that builds plot trees and caches them by owner and seed, evicting the oldest
+ * first.
+ */
 export function plotMemory(): (plot: Plot) => PlotTree {
   const trees = new Map<string, PlotTree>()
   let kept = 0
@@ -65,7 +88,9 @@ export function plotMemory(): (plot: Plot) => PlotTree {
   }
 }
 
-/** The plots, in order, that fit into the limit together. */
+/**
+ * Returns the plots that together fit within the in-memory limits, taking them in the given order.
+ */
 export function scannable(plots: readonly NumberedPlot[]): NumberedPlot[] {
   const room = new Map([
     [LEAF_FUNCTION, MAX_SCANNED_LEAVES],
@@ -78,7 +103,10 @@ export function scannable(plots: readonly NumberedPlot[]): NumberedPlot[] {
   })
 }
 
-/** Scans an owner's small plots, all of them or the sample that fits into what may be read. */
+/**
+ * Returns a proof source that scans an owner's small plots. It samples them if they exceed the
+ * caller's read limit.
+ */
 export function memoryProofs(treeOf = plotMemory()): ProofSource {
   const source = (...[plots, { bytes: challenge, columns }, leaves]: Parameters<ProofSource>): FoundProof | null => {
     const own = scannable(plots)
@@ -87,7 +115,7 @@ export function memoryProofs(treeOf = plotMemory()): ProofSource {
     let best: FoundProof | null = null
     for (const { number, plot } of own) {
       const tree = treeOf(plot)
-      // Somebody registered a root that is not theirs: nothing can be proved from it.
+      // The registered root does not match the plot's leaves, so no proof from it can verify.
       if (!equalBytes(tree.root, plot.root)) continue
       const share = Math.max(1, Math.floor((asked(plot) * leaves) / total))
       const reading = leaves >= total ? undefined : sampleOf(challenge, plot.root, asked(plot), share)

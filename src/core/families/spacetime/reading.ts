@@ -1,7 +1,13 @@
-/** A part of a plot that is read for a challenge. Why it hangs on the challenge: sampling.ts. */
+/**
+ * The range of a plot's leaves that is read for a challenge. See sampling.ts for why the range
+ * depends on the challenge.
+ */
 import { taggedHash } from '../../crypto/hash'
 
-/** So many neighbours, one read of a disk; behind the last leaf comes the first. Leaves are as good as random, so neighbours are as good as any others. */
+/**
+ * `count` consecutive leaves from `start`, wrapping around at the end of the plot. Consecutive
+ * leaves need only one disk read, and are as good a sample as any because leaves are pseudorandom.
+ */
 export interface Reading {
   readonly start: number
   readonly count: number
@@ -17,7 +23,7 @@ export const sampleOf = (challenge: Uint8Array, root: Uint8Array, leaves: number
   count: Math.min(leaves, wanted)
 })
 
-/** The same as one or two runs that do not go round the end. */
+/** Splits a range into at most two runs that do not wrap around. */
 export function runsOf({ start, count }: Reading, leaves: number): Reading[] {
   const first = Math.min(count, leaves - start)
   return [

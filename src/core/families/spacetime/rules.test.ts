@@ -35,7 +35,7 @@ const proofOf = (header: Pick<Header, 'claim'>) => claimIn(header.claim)!
 const numberOf = (score: Uint8Array) => BigInt(`0x${toHex(score)}`)
 const memoryOf = (state: WorldState) => SpaceMemory.deserialize(state.memory)
 
-/** The parent with another state, as if history had gone that way. */
+/** Returns the parent with an edited state, to stand in for a different history. */
 function changed(parent: BlockEntry, change: (edit: StateEdit) => void): BlockEntry {
   const edit = parent.state!.edit()
   change(edit)
@@ -52,13 +52,13 @@ function addPlot(edit: StateEdit, plot: Plot): void {
   edit.appendPlot(plot)
 }
 
-/** A header with another claim or rank, and the timestamp of that rank. */
+/** Returns the header with a different claim or rank, and the timestamp that matches the rank. */
 function altered(header: Header, claim: Partial<SpaceClaim>, rank = header.rank): Header {
   return { ...header, rank, timestamp: header.timestamp + (rank - header.rank) * SLOT_MS, claim: encode(SpaceClaim, { ...proofOf(header), ...claim }) }
 }
 
-describe('the configuration', () => {
-  it('has the defaults of the seed: a window of ten seconds, nine slots, 32 blocks of maturity', () => {
+describe('spacetime configuration', () => {
+  it('defaults to a 10 s window of nine slots and a maturity of 32 blocks', () => {
     const config = spacetime.defaultConfig(0)
     expect(checkConfig(config)).toBeNull()
     expect(config).toMatchObject({ family: 3, blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS })
@@ -67,7 +67,7 @@ describe('the configuration', () => {
     expect([1, 1199, 1200, 1201].map(blockIntervalMs => windowSlots({ blockIntervalMs, slotMs: SLOT_MS }))).toEqual([1, 1, 1, 2])
   })
 
-  it('refuses other modes, values out of range and bytes that are not the one spelling', () => {
+  it('rejects unknown modes, out-of-range values and malformed parameter bytes', () => {
     const config = spacetime.defaultConfig(0)
     const parameters = (maturity: number, leavesPerOwner: number) => ({ ...config, parameters: encode(SpaceParameters, { maturity, leavesPerOwner }) })
     for (const bad of [
@@ -83,7 +83,7 @@ describe('the configuration', () => {
     expect(checkConfig(parameters(3, 2))).toBeNull()
   })
 
-  it('a claim has room for the path of the largest plot, and for no more', () => {
+  it('fits the Merkle path of the largest plot into a claim, and rejects a longer path', () => {
     expect(2 ** MAX_PATH).toBe(MAX_PLOT_LEAVES)
     const claim = (siblings: number) => ({
       plot: 0,
@@ -99,8 +99,8 @@ describe('the configuration', () => {
   })
 })
 
-describe('the winner', () => {
-  it('S032, S035, S037, F-42: the lowest score of all plots makes the block, and its rank is what the leaves of all lead one to expect', () => {
+describe('proposer selection', () => {
+  it('prefers the lowest score across all plots and derives its rank from the total leaf count', () => {
     const network = createSpaceNetwork([16, 32, 64])
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -111,7 +111,7 @@ describe('the winner', () => {
           .map(({ owner, seed, leaves }, plot) => ({ plot, window, owner, ...bestProof(createPlot(owner, seed, leaves), challenge)! }))
           .sort((a, b) => (toHex(a.score) < toHex(b.score) ? -1 : 1))[0]!
       }
-      // 112 leaves, so one score in 13 counts.
+      // With 112 leaves, one score in 13 meets the target.
       let best = lowest(0)
       while (numberOf(best.score) >= ((1n << 256n) - 1n) / 13n) best = lowest(best.window + 1)
       const blocks = [0, 1, 2].map(rank => makeBlock(network, parent, { rank }).header)
@@ -125,7 +125,7 @@ describe('the winner', () => {
     }
   })
 
-  it('S034, S046: with several plots of one owner the best leaf of all of them answers', () => {
+  it('uses the best leaf across all of an owner’s plots', () => {
     const owner = signerAt(0).publicKey
     const plots = [0, 1, 2, 3].map(number => plotOf(owner, number, 16))
     const network = createSpaceNetwork([0], { plots })
@@ -141,7 +141,7 @@ describe('the winner', () => {
     expect(used.size).toBeGreaterThan(1)
   })
 
-  it('S050, S051, S052, S053: its block holds the waiting transactions under their root, is signed, and passes the whole check', () => {
+  it('builds a signed, valid block that contains the pending transactions', () => {
     const network = createSpaceNetwork([64, 64])
     const [a, b] = network.signers
     const transactions = [compose.transfer(network.networkId, a!, 0, b!.publicKey, 5n, 1n)]
@@ -154,7 +154,7 @@ describe('the winner', () => {
     expect(block.signature).toEqual(signer.sign(proposalBytes(network.networkId, block.hashBytes)))
   })
 
-  it('a turn is the same whenever it is asked for, and on a second instance of the rules with a decoded state', () => {
+  it('returns the same turn on repeated calls and from a new family instance', () => {
     const network = createSpaceNetwork([16, 16, 16])
     const parent = grow(network, 3)
     const again = familiesOf(network.genesis)(parent.state!)
@@ -166,11 +166,11 @@ describe('the winner', () => {
     }
   })
 
-  it('who has no plot has no turn while others have', () => {
+  it('gives an agent without a plot only a late ticket while other agents have plots', () => {
     const network = createSpaceNetwork([64, 0])
     const { final } = network.tree
     const turn = familyOn(network, final).turnOf(final.state!, network.signers[1]!.publicKey, clockOn(final))
-    // Its ticket counts only after as many windows as a heartbeat lasts.
+    // The ticket is valid only after `heartbeatTtl` windows.
     expect(turn!.rank).toBeGreaterThanOrEqual(network.genesis.heartbeatTtl * SLOTS)
     expect(turn!.claim).toHaveLength(0)
     expect(familyOn(network, final).turnOf(final.state!, signerAt(9).publicKey, clockOn(final)), 'not registered').toBeNull()
@@ -178,7 +178,7 @@ describe('the winner', () => {
   })
 })
 
-describe('S048: every way to be wrong has its own error', () => {
+describe('proof verification', () => {
   const network = createSpaceNetwork([64, 64])
   const parent = grow(network, 2)
   const { header } = makeBlock(network, parent)
@@ -187,12 +187,12 @@ describe('S048: every way to be wrong has its own error', () => {
   const mine = parent.state!.plots()[claim.plot]!
   const flipped = (bytes: Uint8Array) => bytes.map((byte, i) => (i === 0 ? byte ^ 1 : byte))
 
-  it('a right one passes', () => {
+  it('accepts a valid proof', () => {
     expect(check(header)).toBe('ok')
     expect(checkHeader(network.rules, parent.state!, parent.hashBytes, header)).toBeNull()
   })
 
-  it('leaf, path, root, challenge, score', () => {
+  it('reports a distinct code for a wrong leaf, path, root, challenge or score', () => {
     expect(check(altered(header, { leaf: 64 }))).toBe('wrong-leaf')
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
@@ -203,14 +203,14 @@ describe('S048: every way to be wrong has its own error', () => {
     expect(check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)), 'the score of this window shown in the next').toBe('wrong-score')
   })
 
-  it('plot and owner', () => {
+  it('rejects an unknown plot and another owner’s plot', () => {
     expect(check(altered(header, { plot: 2 }))).toBe('unknown-plot')
     expect(check(altered(header, { plot: 1 - claim.plot }))).toBe('foreign-plot')
     const other = network.signers.find(({ publicKey }) => toHex(publicKey) !== toHex(header.proposer))!
     expect(check({ ...header, proposer: other.publicKey }), 'somebody else shows the proof').toBe('foreign-plot')
   })
 
-  it('rank, target, window, time, spelling', () => {
+  it('reports a distinct code for a wrong rank, target, window, timestamp or encoding', () => {
     expect(check(altered(header, {}, header.rank + 1))).toBe('wrong-rank')
     expect(check({ ...header, timestamp: header.timestamp + 1 })).toBe('off-slot')
     expect(check({ ...header, timestamp: header.timestamp - SLOT_MS })).toBe('off-slot')
@@ -228,7 +228,8 @@ describe('S048: every way to be wrong has its own error', () => {
     }
     const late = scores.find(entry => rankOf(entry) >= SLOTS)!
     const within = scores.find(entry => rankOf(entry) >= 4 && rankOf(entry) < SLOTS)!
-    // Rank 9 and more belong to the next window, whose challenge is another; the claim for its own window then has another rank than the header.
+    // Ranks from 9 belong to the next window, which has a different challenge, so the header's rank
+    // no longer matches the claim's window.
     expect(show(late)).toBe('wrong-challenge')
     const easy = withDifficulty(parent, 1n)
     expect(
@@ -241,7 +242,7 @@ describe('S048: every way to be wrong has its own error', () => {
     expect(show(within, easy), 'with a difficulty that lets it pass').toBe('ok')
   })
 
-  it('never throws, whatever the claim and the rank say', () => {
+  it('never throws for arbitrary claims and ranks', () => {
     const family = familyOn(network, parent)
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 1024 }), fc.nat(0xffff_ffff), fc.nat(0xffff_ffff), (bytes, rank, window) => {
@@ -257,17 +258,17 @@ describe('S048: every way to be wrong has its own error', () => {
   })
 })
 
-describe('S049, F-45: only space that was committed before', () => {
+describe('plots that count', () => {
   const network = createSpaceNetwork([64, 0])
   const [, newcomer] = network.signers
 
-  it('a plot counts from its maturity on, for its owner and for everybody’s rank', () => {
+  it('accepts proofs from a plot only once it is mature', () => {
     const parent = grow(network, 6)
     const plot = plotOf(newcomer!.publicKey, 7, 64, 3)
     const grown = changed(parent, edit => addPlot(edit, plot))
     const at = (height: number) => changed(grown, edit => (edit.chain.height = height))
     const turn = (on: BlockEntry) => familyOn(network, on).turnOf(on.state!, newcomer!.publicKey, clockOn(on))!
-    // Registered at 3, so the block of height 35 is the first that it may answer for.
+    // The plot was registered at height 3, so it can first answer for block 35.
     expect(turn(at(33)).claim).toHaveLength(0)
     const ripe = at(34)
     const found = turn(ripe)
@@ -282,11 +283,11 @@ describe('S049, F-45: only space that was committed before', () => {
     expect(familyOn(network, at(33)).checkTurn(at(33).state!, header)).toMatchObject({ code: 'immature-plot' })
   })
 
-  it('a proof out of a plot that was made up for it does not verify, however well it scores', () => {
+  it('rejects a proof from a forged plot, however good its score', () => {
     const parent = network.tree.final
     const mallory = newcomer!.publicKey
     const challenge = challengeOf(parent.state!.chain.previousSeed, 1, 0)
-    // No plot at all: values are tried until one scores well, and a tree of two is put around it.
+    // Forge a plot by trying values until one scores well, then wrapping it in a two-leaf tree.
     let lucky = taggedHash('test-forgery', u32le(0))
     for (let i = 1; numberOf(scoreOf(challenge, lucky)) >> 246n > 0n; i++) lucky = taggedHash('test-forgery', u32le(i))
     const tree = merkleTree(2, () => lucky)
@@ -303,11 +304,11 @@ describe('S049, F-45: only space that was committed before', () => {
     expect(familyOn(network, on).checkTurn(on.state!, stolen), 'nor does a proof of somebody else’s').toMatchObject({ ok: false })
   })
 
-  it('the penalised, the departed and the silent do not count, and their plots count for no rank', () => {
+  it('ignores the plots of penalised, departed and expired owners, both as proofs and when computing ranks', () => {
     const trio = createSpaceNetwork([64, 64, 64])
     let parent = grow(trio, 2)
     let { header } = makeBlock(trio, parent)
-    // A proof for the first window: later ones begin later.
+    // Find a parent whose best proof is in the first window.
     while (proofOf(header).window > 0) {
       parent = grow(trio, 1, parent)
       header = makeBlock(trio, parent).header
@@ -323,7 +324,7 @@ describe('S049, F-45: only space that was committed before', () => {
       for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { lastHeartbeat: 10 })
     })
     expect(familyOn(trio, late).checkTurn(late.state!, { ...header, height: 18 })).toMatchObject({ code: 'owner-gone' })
-    // With two of three gone the ranks of the third are a third of what they were.
+    // With two of the three owners gone, the remaining owner's rank falls to a third.
     const alone = changed(parent, edit => {
       for (const { publicKey } of trio.signers) if (toHex(publicKey) !== toHex(header.proposer)) edit.update(publicKey, { status: AGENT_LEFT })
     })
@@ -333,14 +334,14 @@ describe('S049, F-45: only space that was committed before', () => {
     expect(lonely.rank).toBe(Number((numberOf(here!.score) * 64n) / (3n << 256n)))
   })
 
-  it('when nobody is alive all but the penalised count: the chain can be woken', () => {
+  it('counts the plots of all unpenalised owners when no agent is alive, so that the chain can resume', () => {
     const trio = createSpaceNetwork([64, 64, 0])
     const dead = changed(trio.tree.final, edit => (edit.chain.height = 1000))
     const claims = trio.signers.map(({ publicKey }) => familyOn(trio, dead).turnOf(dead.state!, publicKey, clockOn(dead))!.claim.length > 0)
     expect(claims).toEqual([true, true, false])
   })
 
-  it('leavesPerOwner: plots count in the order of registration while they fit', () => {
+  it('counts plots in registration order while they fit within leavesPerOwner', () => {
     const owner = signerAt(0).publicKey
     const plots = [plotOf(owner, 0, 64), plotOf(owner, 1, 128), plotOf(owner, 2, 64)]
     const config = { ...spacetime.defaultConfig(0), parameters: encode(SpaceParameters, { maturity: 32, leavesPerOwner: 128 }) }
@@ -358,13 +359,13 @@ describe('S049, F-45: only space that was committed before', () => {
   })
 })
 
-describe('a proof counts once', () => {
+describe('proof reuse', () => {
   const network = createSpaceNetwork([128])
   const parent = grow(network, 1)
   const { header } = makeBlock(network, parent)
   const codeOn = (on: BlockEntry, candidate: Header) => familyOn(network, on).checkTurn(on.state!, candidate)?.code ?? 'ok'
 
-  it('the same claim at another height, window or seed of the parent is refused', () => {
+  it('rejects the same claim at a different height, window or beacon', () => {
     expect(codeOn(parent, header)).toBe('ok')
     const next = addBlock(network.tree, makeBlock(network, parent))
     network.tree.stateOf(next)
@@ -380,7 +381,7 @@ describe('a proof counts once', () => {
     ).toBe('wrong-score')
   })
 
-  it('F-49: two blocks from one proof on one parent convict their maker', () => {
+  it('accepts two blocks from one proof on the same parent as evidence of equivocation', () => {
     const [a] = network.signers
     const one = makeBlock(network, parent)
     const two = makeBlock(network, parent, { transactions: [compose.heartbeat(network.networkId, a!, 0, parent.height, parent.hashBytes)] })
@@ -397,14 +398,15 @@ describe('a proof counts once', () => {
   })
 })
 
-describe('S033, S041, F-40, F-41: windows', () => {
+describe('challenge windows', () => {
   const network = createSpaceNetwork([16, 16, 32])
   const parent = grow(network, 1)
   const turns = (on: BlockEntry, clock = clockOn(on)) =>
     network.signers.slice(0, 2).map(({ publicKey }) => familyOn(network, on).turnOf(on.state!, publicKey, clock)!)
 
-  it('an empty window is followed by a new challenge, and the ranks go on', () => {
-    // The highest difficulty there is for 64 leaves, of which half are read: one window in twenty is empty.
+  it('follows an empty window with a new challenge and continues the ranks', () => {
+    // The target at the highest difficulty for 64 leaves. Only half of them are read, so one window
+    // in twenty is empty.
     const target = ((1n << 256n) - 1n) / 11n
     let empty = 0
     let on = parent
@@ -429,10 +431,10 @@ describe('S033, S041, F-40, F-41: windows', () => {
     expect(empty).toBeGreaterThan(2)
   })
 
-  it('any memory, any plot: there is a turn with a proof before a known window', () => {
+  it('finds a turn with a proof within a bounded number of windows, for any difficulty and beacon', () => {
     const lonely = createSpaceNetwork([2, 0], { heartbeatTtl: 2000 })
     const { final } = lonely.tree
-    // Half a million leaves that nobody reads beside two that somebody does.
+    // Add half a million offline leaves next to the two online ones.
     const dark = changed(final, edit => addPlot(edit, { ...plotOf(signerAt(1).publicKey, 5, 2), leaves: 1 << 19 }))
     const last = EASE_AFTER_WINDOWS * 20
     fc.assert(
@@ -448,7 +450,7 @@ describe('S033, S041, F-40, F-41: windows', () => {
     )
   })
 
-  it('a chain that slept goes on at once, in the window that is open now, and its time catches up', () => {
+  it('resumes an idle chain in the currently open window, with a timestamp close to the current time', () => {
     const family = familyOn(network, parent)
     const hours = 8 * 3_600_000
     const anchor = parent.state!.timestamp + INTERVAL_MS
@@ -461,7 +463,7 @@ describe('S033, S041, F-40, F-41: windows', () => {
     }
   })
 
-  it('even after centuries there is a turn, and its rank is a u32', () => {
+  it('finds a turn whose rank fits a u32 even after centuries without a block', () => {
     const anchor = parent.state!.timestamp + INTERVAL_MS
     const clock = { anchor, start: anchor + 0xffff_ffff * SLOT_MS * 10, slotMs: SLOT_MS }
     for (const turn of turns(parent, clock)) {
@@ -471,7 +473,7 @@ describe('S033, S041, F-40, F-41: windows', () => {
   })
 })
 
-describe('the times of ranks', () => {
+describe('spacetime slot timing', () => {
   const network = createSpaceNetwork([32, 32, 32, 32])
   const parent = grow(network, 1)
   const family = familyOn(network, parent)
@@ -480,7 +482,7 @@ describe('the times of ranks', () => {
     .map(({ publicKey }) => ({ publicKey, turn: family.turnOf(parent.state!, publicKey, clock)! }))
     .map(({ publicKey, turn }) => ({ ...makeBlock(network, parent).header, proposer: publicKey, rank: turn.rank, claim: turn.claim }))
 
-  it('a better block speaks earlier, even within one rank; compare and time agree', () => {
+  it('proposes better blocks earlier, even within one rank', () => {
     const ordered = [...blocks].sort((a, b) => family.compare(a, b))
     const times = ordered.map(header => family.proposalTime(parent.state!, header, header.proposer, clock))
     expect(times).toEqual([...times].sort((a, b) => a - b))
@@ -490,7 +492,7 @@ describe('the times of ranks', () => {
   it.each([
     ['in time', 0],
     ['late', 5000]
-  ])('who enters the round %s sees the blocks of a slot before the votes for them begin', (_when, late) => {
+  ])('proposes a slot’s blocks before voting starts when the node enters the round %s', (_when, late) => {
     const entered = { ...clock, start: clock.start + late }
     for (const header of blocks) {
       const votes = family.voteTime(parent.state!, header, entered)
@@ -502,7 +504,7 @@ describe('the times of ranks', () => {
     }
   })
 
-  it('F-42: of two blocks of one rank the lower score is better; a proof is better than a ticket', () => {
+  it('prefers the lower score within a rank, and a proof over a ticket', () => {
     const score = (first: number) => Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? first : 0))
     const at = (rank: number, first: number) => ({ ...blocks[0]!, rank, claim: encode(SpaceClaim, { ...proofOf(blocks[0]!), score: score(first) }) })
     const ticket = (rank: number) => ({ ...blocks[0]!, rank, claim: new Uint8Array(0) })
@@ -516,7 +518,7 @@ describe('the times of ranks', () => {
     expect(family.compare(ticket(0), at(1, 0))).toBeLessThan(0)
   })
 
-  it('slots that have grown stretch the waits and leave the timestamps alone', () => {
+  it('stretches the waits but not the timestamps when slots grow', () => {
     const wide = { ...clock, slotMs: 3 * SLOT_MS }
     for (const header of blocks) {
       const narrow = family.voteTime(parent.state!, header, clock) - clock.start
@@ -526,8 +528,8 @@ describe('the times of ranks', () => {
   })
 })
 
-describe('without space: tickets', () => {
-  it('while no plot counts all that are alive go by tickets that nobody chooses, and those go round', () => {
+describe('fallback to tickets', () => {
+  it('ranks all live agents by ticket in a repeating order while no plot counts', () => {
     const network = createSpaceNetwork([0, 0, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -547,7 +549,7 @@ describe('without space: tickets', () => {
     expect(family.checkTurn(final.state!, { ...header, rank: 2, timestamp: header.timestamp + SLOT_MS })).toMatchObject({ code: 'bad-rank' })
   })
 
-  it('the first plot to mature ends it, and brings the difficulty', () => {
+  it('requires proofs and sets the initial difficulty once the first plot matures', () => {
     const network = createSpaceNetwork([0, 0])
     const parent = grow(network, 2)
     expect(parent.header.claim).toHaveLength(0)
@@ -562,7 +564,7 @@ describe('without space: tickets', () => {
     expect(memoryOf(block.state!)).toEqual({ difficulty: 8n, periodStart: BigInt(block.header.timestamp), periodStartHeight: 3 })
   })
 
-  it('when the owners of all space are gone without a word, the others go on after as many windows as a heartbeat lasts', () => {
+  it('lets agents without plots propose after heartbeatTtl windows if all plot owners are offline', () => {
     const network = createSpaceNetwork([64, 0, 0])
     const { final } = network.tree
     const family = familyOn(network, final)
@@ -581,7 +583,7 @@ describe('without space: tickets', () => {
     expect(family.checkTurn(final.state!, early)).toMatchObject({ code: 'no-proof' })
   })
 
-  it('a room that changes to spacetime starts with tickets and an empty memory', () => {
+  it('starts with tickets and no difficulty when a room switches to spacetime', () => {
     const network = createNetwork(3)
     const { final } = network.tree
     const edit = final.state!.edit()
@@ -594,7 +596,7 @@ describe('without space: tickets', () => {
   })
 })
 
-describe('a source of proofs from elsewhere', () => {
+describe('external proof source', () => {
   const network = createSpaceNetwork([64])
   const { final } = network.tree
   const [signer] = network.signers
@@ -608,11 +610,11 @@ describe('a source of proofs from elsewhere', () => {
     return { plot: number, leaf, siblings }
   }
 
-  it('what a miner finds is what the node’s own scan finds', () => {
+  it('gives the same turn as the node’s own scan', () => {
     expect(turnWith(answer)).toEqual(familyOn(network, final).turnOf(final.state!, signer!.publicKey, clockOn(final)))
   })
 
-  it('S053, S067: a miner that is wrong gets no block out, only the ticket of last resort', () => {
+  it('falls back to a ticket if the miner returns an invalid proof or none', () => {
     const wrong: ((found: FoundProof) => FoundProof | null)[] = [
       () => null,
       found => ({ ...found, plot: 1 }),
@@ -623,10 +625,10 @@ describe('a source of proofs from elsewhere', () => {
     for (const spoil of wrong) expect(turnWith((plots, challenge) => spoil(answer(plots, challenge)))!.claim).toHaveLength(0)
   })
 
-  it('reads no more in the node’s thread than it is told, and still finds its turn', () => {
+  it('queries the source once per window, up to the window of the agent’s ticket', () => {
     const asked: number[] = []
     turnWith((_plots, _challenge) => (asked.push(1), null))
-    // The ticket stands in window 16; one challenge for each window up to it.
+    // The ticket is in window 16, so there is one challenge for each window up to and including it.
     expect(asked).toHaveLength(network.genesis.heartbeatTtl + 1)
   })
 })
@@ -639,18 +641,18 @@ describe('fairness and grinding', () => {
     return scores.indexOf([...scores].sort()[0]!)
   }
 
-  it('over 10,000 challenges the blocks are shared as the leaves are, 1 : 2 : 4', { tags: 'slow' }, () => {
+  it('distributes 10,000 challenges in proportion to the leaves, 1 : 2 : 4', { tags: 'slow' }, () => {
     const wins = [0, 0, 0]
     for (let height = 1; height <= 10_000; height++) wins[winnerOf(challengeOf(taggedHash('test-seed', u32le(height)), height, 0))]!++
     const expected = [1, 2, 4].map(share => (10_000 * share) / 7)
     const chi = wins.reduce((sum, count, i) => sum + (count - expected[i]!) ** 2 / expected[i]!, 0)
-    // Two degrees of freedom: exceeded with probability 0.001.
+    // χ² with two degrees of freedom exceeds this value with probability 0.001.
     expect(chi).toBeLessThan(13.82)
     const even = wins.reduce((sum, count) => sum + (count - 10_000 / 3) ** 2 / (10_000 / 3), 0)
     expect(even, 'the measure would see that they are not shared evenly').toBeGreaterThan(1000)
   })
 
-  it('F-49, F-06: a thousand variants of a block leave the challenges after it as they are', () => {
+  it('gives the same next two challenges for a thousand variants of a block', () => {
     const network = createSpaceNetwork([16, 32, 64])
     const { final } = network.tree
     const [a, b] = network.signers
@@ -675,10 +677,10 @@ describe('fairness and grinding', () => {
     expect(questions.size, 'one question for each of the next two heights').toBe(2)
   })
 
-  it('under the seed’s own rule, challenge = block hash, the same thousand variants win nearly every block', () => {
+  it('shows that under the original rule (challenge = block hash), trying a thousand variants wins nearly every block', () => {
     const rounds = 60
     let won = 0
-    // The smallest of the three has made a block, and tries contents until the hash asks for one of its own leaves.
+    // The smallest of the three owners varies its block until the hash is a challenge that it wins.
     for (let round = 0; round < rounds; round++) {
       let variant = 0
       const hashOf = () => taggedHash('test-block', u32le(round), u32le(variant))
@@ -692,8 +694,8 @@ describe('fairness and grinding', () => {
   })
 })
 
-describe('the memory on the chain', () => {
-  it('S036, D-31: the difficulty is adjusted after a hundred blocks, from what their timestamps say', () => {
+describe('difficulty in the chain state', () => {
+  it('is adjusted every hundred blocks from their timestamps', () => {
     const network = createSpaceNetwork([128, 128])
     const first = grow(network, 1)
     expect(memoryOf(first.state!)).toEqual({ difficulty: 29n, periodStart: BigInt(first.header.timestamp), periodStartHeight: 1 })
@@ -711,7 +713,7 @@ describe('the memory on the chain', () => {
     expect(after(101, 1000 * onTime)!.difficulty).toBe(22n)
   })
 
-  it('is part of the state: a second node that only replays has the same, and both agree about every root', () => {
+  it('is reproduced, along with every state root, by a node that replays the blocks', () => {
     const make = () => createSpaceNetwork([64, 64])
     const [network, replay] = [make(), make()]
     let parent = network.tree.final
@@ -726,7 +728,7 @@ describe('the memory on the chain', () => {
     expect(memoryOf(copy.state!)).toEqual(memoryOf(parent.state!))
   })
 
-  it('is there from the genesis on', () => {
+  it('is initialised to zero in the genesis state', () => {
     const genesis: Genesis = createSpaceNetwork([4]).genesis
     const state = genesisState(genesis, new StateIndex())
     expect(memoryOf(state)).toEqual({ difficulty: 0n, periodStart: BigInt(genesis.time), periodStartHeight: 0 })

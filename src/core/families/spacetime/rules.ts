@@ -1,11 +1,14 @@
 /**
- * Spacetime (seed 002): space decides. Whoever has registered plots answers a challenge with its best-scoring leaf; the better the score, the earlier the turn. README.md
- * tells the idea and its numbers.
+ * The spacetime family, which selects proposers by proof of space. Each plot owner answers a
+ * challenge with its best-scoring leaf, and a better score gives an earlier turn. README.md
+ * explains the design and its numbers.
  *
- * Time after the parent is divided into windows of `windowSlots` slots. Every window has its own challenge, so a window in which nobody has a proof under the target is
- * simply followed by the next. Rank = window · slots + the score's slot inside the window.
+ * The time after the parent is divided into windows of `windowSlots` slots. Each window has its own
+ * challenge, so if no proof meets the target in one window, the next window follows. A block's rank
+ * is window · slots + the score's slot within the window.
  *
- * Several may have a proof for the same slot. They show their blocks before it begins, and the votes begin with the slot: by then everybody has seen the best.
+ * Several owners may have a proof for the same slot. They propose before the slot starts and voting
+ * starts with the slot, so every validator has seen the best block by then.
  */
 import { equalBytes, toHex } from '../../bytes'
 import { decode, decodeChecked, encode } from '../../codec'
@@ -49,78 +52,118 @@ import type { NumberedPlot, ProofSource } from './proofSource'
 import { PAGE_LEAVES } from '../../space'
 import { challengeOf, columnOf, leavesPerValue, scoreOf, valueWith } from '../../pages/question'
 
-/** The family's number in a configuration. */
+/** The number that identifies this family in a chain configuration. */
 export const FAMILY_SPACETIME = 3
 
-/** From block to block, and the length of a window. A playground has its own pace. */
+/**
+ * Default time between blocks, which is also the length of a window. Playground rooms set their own
+ * pace.
+ */
 const DEFAULT_INTERVAL_MS = 10_000
-/** 2Δ, as in the other families. */
+/** Default slot length: 2Δ, as in the other families. */
 const DEFAULT_SLOT_MS = 1200
-/** Thousandths of a slot before its slot at which the best possible proof is shown. Not more than a whole one, or R10 has the block wait. */
+/**
+ * How long before its slot the best possible proof is proposed, in thousandths of a slot. It must
+ * not exceed one slot, or R10 would delay the block.
+ */
 const SHOWN_EARLY = 750
-/** Others with a proof for the slot follow within so many thousandths, in the order of their scores: who sees a better one keeps silent. What is left is for the last one's way. */
+/**
+ * Worse proofs for the same slot are proposed within this many thousandths of a slot, in score
+ * order. A proposer that has seen a better block does not propose. The remaining lead time lets the
+ * last proposal propagate.
+ */
 const SHOWN_WITHIN = 600
-/** Blocks between the registration of a plot and its first proof: its seed is then chosen long before any challenge that it answers. */
+/**
+ * Default number of blocks between a plot's registration and its first proof. This fixes the plot's
+ * seed long before any challenge that it answers.
+ */
 const DEFAULT_MATURITY = 32
-/** Leaves of one owner that count: one plot of the largest size. From version 6 of the rules on it is those that a challenge asks for, one of eight. */
+/**
+ * Default cap on the leaves that count per owner: one plot of the largest size. From rules version
+ * 6 the cap applies to challenged leaves, which are one in eight.
+ */
 const DEFAULT_LEAVES_PER_OWNER = 1 << 21
-/** A challenge is known two blocks ahead, so a plot has to be older than that. */
+/** A challenge is known two blocks in advance, so a plot must be older than that. */
 const MIN_MATURITY = 3
-/** Longer waits have no use: a day at the default pace. */
+/** The longest useful maturity, which is about a day at the default pace. */
 const MAX_MATURITY = 10_000
 
-/** Leaves read for one turn, all windows together; then a small sample of each further window. Two windows of the largest owner. */
+/**
+ * Leaves read across all windows while searching for one turn. After that, each further window gets
+ * only a small sample. The budget covers two full scans of the largest in-memory owner.
+ */
 const SCAN_BUDGET = 2 * MAX_SCANNED_LEAVES
-/** That sample: a whole plot of the size that comes by itself. */
+/**
+ * Leaves read per window once the scan budget is spent. This covers a whole plot of the size that
+ * nodes create automatically.
+ */
 const MIN_READ = 256
-/** Windows in which a turn is looked for. Longer waits end with the tickets, or with the next round. */
+/**
+ * Maximum windows searched for a turn. If none has a proof, the agent falls back to its ticket or
+ * waits for the next round.
+ */
 const MAX_WINDOWS_SCANNED = 64
-/** No heartbeat lifetime makes the tickets wait for more slots than this: some eighty years. */
+/**
+ * Maximum slots before tickets become valid, for any heartbeat lifetime. This is about eighty years
+ * at the default slot length.
+ */
 const MAX_TICKET_DELAY = 0x8000_0000
 
-/** `maturity` in blocks; `leavesPerOwner`: plots of one owner count (`inOrder`) while they fit into so many leaves. */
+/**
+ * The parameters of spacetime.
+ * - `maturity`: blocks between a plot's registration and its first proof.
+ * - `leavesPerOwner`: an owner's plots count, in the order of `plotsByPriority`, while they fit
+ *   within this many leaves.
+ */
 export const SpaceParameters = new ContainerType({ maturity: new UintNumberType(4), leavesPerOwner: new UintNumberType(4) })
 export type SpaceParameters = ValueOf<typeof SpaceParameters>
 
-/** What counts for the block after a state. */
+/** The plots that count for the block after a state. */
 interface Space {
-  /** Those that scores are measured by: all that a challenge asks for. */
+  /** The number of challenged leaves against which scores are measured. */
   readonly leaves: bigint
   readonly byNumber: ReadonlyMap<number, Plot>
-  /** By the owner's key, hex. */
+  /** Keyed by the owner's public key in hex. */
   readonly byOwner: ReadonlyMap<string, readonly NumberedPlot[]>
 }
 
-/** Slots of one window: as many as cover a block interval. */
+/** Returns the number of slots in a window, which is enough to cover one block interval. */
 export function windowSlots(config: Pick<ChainConfig, 'blockIntervalMs' | 'slotMs'>): number {
   return Math.max(1, Math.ceil(config.blockIntervalMs / config.slotMs))
 }
 
-/** Old enough for the block at `height`; what the genesis brought always is. */
+/** Returns whether a plot is old enough for the block at `height`. Genesis plots always are. */
 function isMature(plot: Plot, height: number, maturity: number): boolean {
   return plot.registeredAt === 0 || plot.registeredAt + maturity <= height
 }
 
 const memoryOf = (parent: WorldState): SpaceMemory => decodeChecked(SpaceMemory, parent.memory)
 
-/** Registered plots in the order in which they count while their owner may have so many: as they were registered, and with newer rules the largest first, or a small one could keep it out. */
+/**
+ * Returns the registered plots in the order in which they count towards their owner's cap. From
+ * rules version 5 the largest come first, so that a small plot cannot crowd out a large one.
+ * Earlier versions use registration order.
+ */
 function inOrder(parent: WorldState): [number, Plot][] {
   const plots = [...parent.plots().entries()]
   return parent.asksForPages ? plots.sort(([, a], [, b]) => b.leaves - a.leaves) : plots
 }
 
-/** Scores are measured by what is there, as far as that was shown: a claim alone would slow everybody down. */
+/**
+ * Returns the leaf count against which scores are measured. It uses proved space where available,
+ * because space that is only registered would slow down every proposer.
+ */
 function measured(parent: WorldState, registered: ReadonlyMap<string, number>): bigint {
   const proved = provedPages(parent)
   const shown = proved === null ? 0n : expectedLeaves([...registered].map(([owner, leaves]) => Math.min(leaves, proved.get(owner) ?? 0)))
   return shown === 0n ? expectedLeaves(registered.values()) : shown
 }
 
-/** Leaves of one owner that count for blocks. */
+/** Returns the maximum number of leaves per owner that count towards proposing blocks. */
 export const countedLeaves = ({ leavesPerOwner }: SpaceParameters, { knowsShares }: Pick<WorldState, 'knowsShares'>): number =>
   leavesPerOwner * (knowsShares ? PAGE_LEAVES : 1)
 
-/** All matured plots of owners who are alive; when nobody is, of all but the penalised. */
+/** Collects the mature plots of eligible owners (see `eligibleAgents`), up to each owner's cap. */
 function measureSpace(parent: WorldState, ttl: number, parameters: SpaceParameters): Space {
   const owners = new Set(eligibleAgents(parent, ttl).map(agent => toHex(agent.publicKey)))
   const perAnswer = parent.asksForPages ? PAGE_LEAVES : 1
@@ -153,7 +196,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   const slots = windowSlots(config)
   const lastWindow = Math.floor(MAX_RANK / slots) - 1
   const spaceOf = perParent(parent => measureSpace(parent, heartbeatTtl, parameters))
-  /** Those who go on without a proof (see `ticketsFrom`), best first. */
+  /**
+   * The agents that may propose by ticket instead of by proof (see `firstTicketRank`), best first.
+   */
   const ticketsOf = perParent(parent => {
     const keys = settledAgents(parent, heartbeatTtl).map(({ publicKey }) => publicKey)
     return lowestTicketFirst(parent.chain.previousSeed, keys)
@@ -163,8 +208,9 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   const turnsOf = perParent(() => new Map<string, Turn | null>())
 
   /**
-   * From which rank on tickets do instead of proofs. At once while no plot counts. Later, when so many windows have gone by as a heartbeat lasts in blocks: the owners
-   * of the space are gone then, and without blocks their heartbeats would never run out.
+   * Returns the first rank at which a ticket is accepted instead of a proof. This is 0 while no
+   * plot counts. Otherwise it comes after `heartbeatTtl` empty windows. By then the plot owners are
+   * presumed offline, and without new blocks their heartbeats would never expire.
    */
   function ticketsFrom(parent: WorldState): number {
     return spaceOf(parent).leaves === 0n ? 0 : Math.min(heartbeatTtl * slots, MAX_TICKET_DELAY)
@@ -191,7 +237,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     return expectedPlace(scoreNumber(score), spaceOf(parent).leaves, window)
   }
 
-  /** Each way to be wrong has its own code. */
+  /** Verifies a proof of space. Each kind of failure has its own code. */
   function checkProof(parent: WorldState, proposer: Uint8Array, rank: number, claim: SpaceClaim): Failure | null {
     const bad = checkPlot(parent, proposer, claim.plot)
     if (bad !== null) return bad
@@ -214,7 +260,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     return rank % slots === slot ? null : fail('wrong-rank', `the score has rank ${slot} in its window`)
   }
 
-  /** The turn that the best known proof gives in this window. What an outside miner found is checked like anybody's: a wrong block never leaves this node. */
+  /**
+   * Returns the turn that the best known proof gives in this window, or null. Proofs from an
+   * external miner are verified too, so this node never proposes an invalid block.
+   */
   function proofTurn(parent: WorldState, self: Uint8Array, window: number, leaves: number): Turn | null {
     const space = spaceOf(parent)
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, window)
@@ -239,20 +288,26 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     let left = SCAN_BUDGET
     for (let window = first; window <= end && window < first + MAX_WINDOWS_SCANNED; window++) {
       const turn = proofTurn(parent, self, window, Math.max(MIN_READ, left))
-      // Several may have a proof for the slots of a window that have gone by, and would all speak at once.
+      // Skip proofs for slots that have already passed. Several owners may hold one, and they would
+      // all propose simultaneously.
       if (turn !== null && (turn.rank >= open || window === lastWindow)) return turn
       left -= size
     }
     return ticket
   }
 
-  /** R3. Where the round was entered late, blocks are shown first all the same, and voted for afterwards. */
+  /**
+   * Returns when voting starts for a rank (R3). In a round entered late, voting is delayed so that
+   * proposals still arrive before it starts.
+   */
   function voteTime({ rank }: Pick<Turn, 'rank'>, clock: RoundClock): number {
     const late = clock.start > clock.anchor ? shareOf(clock.slotMs, SHOWN_EARLY) : 0
     return slotAfterAnchor(rank, clock) + late
   }
 
-  /** R2, before the slot: the better of two scores speaks earlier. */
+  /**
+   * Returns when to propose (R2). Proposals go out before their slot, and better scores go earlier.
+   */
   function proposalTime(parent: WorldState, { rank, claim }: Turn, clock: RoundClock): number {
     const proof = claimIn(claim)
     const place = proof === null ? 0 : placeOf(parent, proof.score, proof.window) % MILLI
@@ -263,7 +318,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const { difficulty, periodStart, periodStartHeight } = memoryOf(parent)
     const begins = { periodStart: BigInt(header.timestamp), periodStartHeight: header.height }
     const { leaves } = spaceOf(parent)
-    // The first block with a proof brings the first difficulty.
+    // The first block for which a plot counts sets the initial difficulty.
     if (difficulty === 0n) return leaves === 0n ? null : encode(SpaceMemory, { difficulty: initialDifficulty(leaves), ...begins })
     if (header.height - periodStartHeight < RETARGET_BLOCKS) return null
     const expected = expectedPeriod(blockIntervalMs, slotMs)
@@ -273,7 +328,7 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
   return {
     ...familyDefaults(config, genesis),
     name: 'spacetime',
-    // A window without a proof happens, and the next one's best proof waits for its slot.
+    // Allow for one empty window, plus the wait for the best proof's slot in the next window.
     patienceSlots: 2 * slots,
     ranking: parent => (spaceOf(parent).leaves === 0n ? ticketsOf(parent) : []),
     turnOf(parent, self, clock) {
@@ -313,7 +368,11 @@ function check(config: ChainConfig): Failure | null {
   return leavesPerOwner < 2 ? fail('bad-config', 'an owner needs at least two leaves') : null
 }
 
-/** The family with another source of proofs: a miner's, for plots that do not fit into memory. @param source called once per instance of the rules */
+/**
+ * Returns the spacetime family with a custom proof source, such as a miner for plots that do not
+ * fit in memory.
+ * @param source called once per family instance
+ */
 export function spacetimeWith(source: () => ProofSource): FamilyModule {
   return {
     id: FAMILY_SPACETIME,
@@ -332,5 +391,5 @@ export function spacetimeWith(source: () => ProofSource): FamilyModule {
   }
 }
 
-/** Proofs from small plots in memory. */
+/** The default spacetime family, which finds proofs in small in-memory plots. */
 export const spacetime: FamilyModule = spacetimeWith(memoryProofs)

@@ -1,25 +1,28 @@
 /**
- * Which leaves of a plot a miner reads for a challenge. A matter of the miner alone: whoever reads less finds less, and a proof is checked the same way
- * however it was found. Every choice hangs on the challenge: a fixed selection would read the same few leaves for ever, and all others would be wasted.
+ * Strategies that choose which leaves of a plot a miner reads for a challenge. The choice is local
+ * to the miner. Reading fewer leaves finds fewer proofs, but does not affect how a proof is
+ * verified. Every partial read depends on the challenge, because a fixed selection would always
+ * read the same leaves and waste the remainder of the plot.
  */
 import { drawFor, sampleOf } from './reading'
 import type { Reading } from './reading'
 
 export type Sampling =
   | { readonly kind: 'full' }
-  /** So many leaves. */
+  /** Reads a fixed number of leaves. */
   | { readonly kind: 'sample'; readonly leaves: number }
-  /** The whole plot for one challenge in 2^zeroBits, nothing for the others. */
+  /** Reads the whole plot for one challenge in 2^zeroBits, and nothing for the others. */
   | { readonly kind: 'filter'; readonly zeroBits: number }
-  /** As many leaves as hold, on average, this many proofs under the target of this difficulty. */
+  /** Reads enough leaves to expect `proofs` proofs below the target at this difficulty. */
   | { readonly kind: 'adaptive'; readonly difficulty: bigint; readonly proofs: number }
 
-/** The draw of a filter has so many bits. */
+/** Bits in the random draw that a filter tests, which caps `zeroBits`. */
 const MAX_FILTER_BITS = 32
 
 /**
- * @param root tells plots apart, so that two plots of one size do not read the same places
- * @param leaves those that the challenge asks for, a power of two
+ * Returns the range of leaves to read for a challenge.
+ * @param root the plot's root, so that two plots of the same size read different ranges
+ * @param leaves the number of leaves that the challenge covers, a power of two
  */
 export function readingOf(sampling: Sampling, root: Uint8Array, leaves: number, challenge: Uint8Array): Reading {
   if (sampling.kind === 'full') return { start: 0, count: leaves }
@@ -32,7 +35,9 @@ function passesFilter(draw: number, zeroBits: number): boolean {
   return draw % 2 ** Math.min(MAX_FILTER_BITS, zeroBits) === 0
 }
 
-/** A proof under the target is found once in `difficulty` leaves. */
+/**
+ * Returns how many leaves to read, given that one leaf in `difficulty` meets the target on average.
+ */
 function expectedLeaves(difficulty: bigint, proofs: number, leaves: number): number {
   const wanted = difficulty * BigInt(proofs)
   return wanted > BigInt(leaves) ? leaves : Number(wanted)

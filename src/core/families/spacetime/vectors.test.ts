@@ -4,7 +4,10 @@ import { describe, expect, it } from 'vitest'
 import { spacetimeVectors } from './testing/vectors'
 
 const FILE = new URL('../../../../vectors/spacetime.json', import.meta.url)
-/** `UPDATE_VECTORS=1 npx vitest run` on this file writes the vectors anew: a deliberate change of the protocol. */
+/**
+ * To regenerate the vectors, run `UPDATE_VECTORS=1 npx vitest run` on this file. Do so only for a
+ * deliberate protocol change.
+ */
 const fresh = `${JSON.stringify(spacetimeVectors(), null, 2)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 
@@ -46,7 +49,8 @@ interface Vectors {
 const stored = readFileSync(FILE, 'utf8')
 const vectors = JSON.parse(stored) as Vectors
 
-// From here on nothing but Node's hash and the rules as README.md tells them, so that the vectors do not only agree with the code that made them.
+// The code below uses only Node's SHA-256 and the rules in README.md, so that the vectors are
+// checked independently of the code that generated them.
 
 const SLOTS = 9
 const INTERVAL_MS = 10_000
@@ -76,7 +80,7 @@ function rootOf(leaves: Buffer[]): Buffer {
   return tagged('merkle-node', rootOf(leaves.slice(0, half)), rootOf(leaves.slice(half)))
 }
 
-/** Follows the rules for one owner, window by window. */
+/** Computes one owner's turn by applying the rules window by window. */
 function turnOf(chain: Chain, block: Chain['blocks'][0], owner: string, difficulty: bigint): Omit<Turn, 'siblings'> {
   const total = chain.plots.reduce((sum, { leaves }) => sum + BigInt(leaves), 0n)
   for (let window = 0; ; window++) {
@@ -96,17 +100,17 @@ function turnOf(chain: Chain, block: Chain['blocks'][0], owner: string, difficul
 }
 
 describe('golden vectors of spacetime', () => {
-  it('the file holds what this code makes, byte for byte', () => {
+  it('matches the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
   })
 
-  it.each(['chain', 'single'] as const)('%s: the registered roots are the roots of the owners’ leaves (S049, D-32, S079)', name => {
+  it.each(['chain', 'single'] as const)('%s: registers the Merkle root of each owner’s leaves', name => {
     for (const plot of vectors[name].plots) {
       expect(rootOf(Array.from({ length: plot.leaves }, (_, index) => leafOf(plot, index))).toString('hex')).toBe(plot.root)
     }
   })
 
-  it.each(['chain', 'single'] as const)('%s: challenges come from the seed two heights before (S032, F-49)', name => {
+  it.each(['chain', 'single'] as const)('%s: derives each challenge from the beacon of two heights earlier', name => {
     const { genesisSeed, networkId, genesis, blocks } = vectors[name]
     expect(tagged('genesis', bytes(genesis)).toString('hex')).toBe(networkId)
     let [previous, seed] = [tagged('seed', bytes(genesisSeed)).toString('hex'), genesisSeed]
@@ -117,7 +121,7 @@ describe('golden vectors of spacetime', () => {
     }
   })
 
-  it.each(['chain', 'single'] as const)('%s: every owner’s turn, by a second implementation (S035, S044, S041)', name => {
+  it.each(['chain', 'single'] as const)('%s: matches an independent computation of every owner’s turn', name => {
     const chain = vectors[name]
     const total = chain.plots.reduce((sum, { leaves }) => sum + leaves, 0)
     const difficulty = BigInt(Math.ceil(total / 9))
@@ -141,17 +145,17 @@ describe('golden vectors of spacetime', () => {
     }
   })
 
-  it('a claim is plot, leaf, window, score, offset and siblings, little-endian', () => {
+  it('encodes a claim as plot, leaf, window, score, offset and siblings, with little-endian integers', () => {
     for (const { claim, turns, proposer } of vectors.chain.blocks) {
       const { plot, leaf, window, score, siblings } = turns.find(turn => turn.proposer === proposer)!
       expect(claim).toBe([...[plot, leaf, window].map(value => u32(value).toString('hex')), score, u32(48).toString('hex'), ...siblings].join(''))
     }
   })
 
-  it('adjustments, places and targets, up to the top bit of a u64 (D-31)', () => {
+  it('matches independently computed adjustments, positions and targets across the full u64 range', () => {
     for (const { difficulty, expectedMs, actualMs, next } of vectors.retargets) {
       const [d, expected, actual] = [difficulty, expectedMs, actualMs].map(BigInt) as [bigint, bigint, bigint]
-      // Twice the exact value, then half up.
+      // Round half up by computing twice the exact value, adding one and halving.
       const rounded = ((d * (3n * actual + expected) * 2n) / (4n * actual) + 1n) / 2n
       expect(BigInt(next)).toBe(rounded > U64 ? U64 : rounded < 1n ? 1n : rounded)
     }

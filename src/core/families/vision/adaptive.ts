@@ -1,23 +1,39 @@
 /**
- * The mode `adaptive`: three numbers that the seed leaves for later, as functions of what the chain itself knows, so that all nodes come to the same. Integers
- * only.
+ * Computes the backup count, jitter and claim timeout (slot length) of vision's `adaptive` mode,
+ * which the original design left as future work. They depend only on chain state and use integer
+ * arithmetic, so all nodes get the same values.
  */
 
-/** The list is long enough when all in it are doubtful with a chance below one in so many. */
+/**
+ * A list is long enough when the probability that all its members are unreliable is at most one in
+ * this many.
+ */
 const ALL_DOUBTFUL_ODDS = 1024n
-/** With fewer in the pool than this the jitter is shortened in proportion: one alone has nobody to collide with. */
+/** Below this pool size the jitter shrinks proportionally, because fewer proposers can collide. */
 const FULL_JITTER_POOL = 8
-/** The claim timeout grows by this part of itself after a list was late: a few heights lead to the longest. */
+/**
+ * The claim timeout grows by a quarter when a reliable agent is skipped, so it reaches its maximum
+ * within a few heights.
+ */
 const TIMEOUT_GROWTH = 4
-/** It shrinks by this part with every other block: slower than it grows, so that it does not swing. */
+/**
+ * The claim timeout shrinks by 1/32 after any other block. It shrinks more slowly than it grows, to
+ * avoid oscillation.
+ */
 const TIMEOUT_DECAY = 32
-/** It grows up to so many times the configured one: 4.8 s, longer than any link that is of use. */
+/**
+ * The claim timeout is capped at this multiple of the configured value. The default cap of 4.8 s
+ * exceeds the latency of any usable link.
+ */
 const MAX_TIMEOUT_FACTOR = 4
 
 /**
- * Backups by availability: as many as it takes until a list of nobody but doubtful members is rarer than 1 in 1,024.
- * @param pool members. @param doubtful those that let their last turn pass. @param most the configured number
- * @returns 1 … `most`; 0 only when `most` is
+ * Returns how many backups are needed so that at most 1 list in 1,024 contains only unreliable
+ * members.
+ * @param pool the number of pool members
+ * @param unreliable the number of members that missed their last turn
+ * @param maxBackups the configured number of backups
+ * @returns a number from 1 to `maxBackups`, or 0 if `maxBackups` is 0
  */
 export function backupsByAvailability(pool: number, doubtful: number, most: number): number {
   let bad = BigInt(doubtful)
@@ -30,14 +46,16 @@ export function backupsByAvailability(pool: number, doubtful: number, most: numb
   return backups
 }
 
-/** Jitter by the size of the pool, ms. */
+/** Scales the jitter by the pool size. The result is in milliseconds. */
 export function jitterByPool(jitterMs: number, pool: number): number {
   return Math.floor((jitterMs * (Math.min(pool, FULL_JITTER_POOL) - 1)) / (FULL_JITTER_POOL - 1))
 }
 
 /**
- * Claim timeout by latency. A backup's block shows latency where it passed over somebody who was reliable so far; that the silent ones pass says nothing.
- * @param slotMs the configured timeout, below which it never falls
+ * Returns the claim timeout after a block. A backup's block indicates high latency only if it
+ * skipped an agent that was reliable until then. Skipping an agent that was already offline is no
+ * such evidence.
+ * @param slotMs the configured timeout, which is also the minimum
  */
 export function timeoutAfterBlock(timeoutMs: number, slotMs: number, passedOverReliable: boolean): number {
   if (passedOverReliable) return Math.min(slotMs * MAX_TIMEOUT_FACTOR, timeoutMs + Math.floor(timeoutMs / TIMEOUT_GROWTH))

@@ -1,6 +1,7 @@
 /**
- * F-55, V107: how often do winner and first backup both produce? A model of two nodes, with the timing of the seed and with ours; everything else (draw, execution,
- * votes) is left out. It exists for this comparison only.
+ * Measures how often the winner and the first backup both produce a block, under the timing of the
+ * original design and under vision's. The two-node model exists only for this comparison and omits
+ * the draw, execution and votes.
  */
 import { describe, expect, it } from 'vitest'
 import { u32le } from '../../bytes'
@@ -12,14 +13,16 @@ const HEIGHTS = 4000
 const SNAPSHOT_MS = 1000
 const TICK_MS = 250
 
-/** Whole numbers below n, always the same ones. */
+/** Returns a deterministic generator of integers below n. */
 function dice(seed: number): (n: number) => number {
   let drawn = 0
   return n => indexOfDraw(u64FromSeed(taggedHash('model', u32le(seed), u32le(drawn++))), n)
 }
 
 interface Draws {
-  /** Delay of the parent to each node, and of the winner's block to the backup. */
+  /**
+   * Delays of the parent block to each of the two nodes, and of the winner's block to the backup.
+   */
   delays: readonly [number, number, number]
   jitters: readonly [number, number]
   /** Phase of each node's snapshots and ticks. */
@@ -38,12 +41,12 @@ function drawsFor(roll: (n: number) => number, latencyMs: number): Draws {
   }
 }
 
-/** The first beat of a clock at or after `time`. */
+/** Returns the first tick of a periodic timer at or after `time`. */
 const nextBeat = (time: number, phase: number, period: number): number => phase + Math.ceil((time - phase) / period) * period
 
 /**
- * As the seed is written: a node notices a tip by its next snapshot and then its next tick, waits slot and jitter, and looks at the newest snapshot once more, which is up to a
- * second old.
+ * The original design. A node notices a new tip at the first tick after its next snapshot. It waits
+ * for its slot and jitter, then checks its latest snapshot again, which may be up to a second old.
  */
 function bothProduceAsWritten({ delays, jitters, snapshotAt, tickAt }: Draws): boolean {
   const noticedAt = [0, 1].map(node => nextBeat(nextBeat(delays[node]!, snapshotAt[node]!, SNAPSHOT_MS), tickAt[node]!, TICK_MS))
@@ -53,7 +56,10 @@ function bothProduceAsWritten({ delays, jitters, snapshotAt, tickAt }: Draws): b
   return backupAt < seenAt
 }
 
-/** Ours: slots count from the parent's timestamp, jitter lies inside the slot, and what has arrived by then is known. */
+/**
+ * Vision's timing. Slots count from the parent's timestamp, the jitter falls within the slot, and a
+ * node knows every block that has arrived.
+ */
 function bothProduceAnchored({ delays, jitters }: Draws): boolean {
   const producedAt = Math.max(jitters[0], delays[0])
   const backupAt = Math.max(DEFAULT_SLOT_MS + jitters[1], delays[1])
@@ -67,19 +73,19 @@ function share(both: (draws: Draws) => boolean, latencyMs: number): number {
   return count / HEIGHTS
 }
 
-describe('F-55, V107, V141: double production', () => {
+describe('double production', () => {
   it.each([
     [20, 0.06, 0.1],
     [100, 0.1, 0.17],
     [300, 0.18, 0.29]
-  ])('at %i ms latency: the timing of the seed yields two blocks in every fourteenth to fourth height, anchored slots never', (latencyMs, least, most) => {
+  ])('at %i ms latency, occurs at roughly 7 to 25 percent of heights with the original timing and never with anchored slots', (latencyMs, least, most) => {
     const asWritten = share(bothProduceAsWritten, latencyMs)
     expect(asWritten).toBeGreaterThan(least)
     expect(asWritten).toBeLessThan(most)
     expect(share(bothProduceAnchored, latencyMs)).toBe(0)
   })
 
-  it('the model can see a double production of anchored slots: with a delay beyond the slot', () => {
+  it('occurs with anchored slots too when the latency exceeds a slot', () => {
     expect(share(bothProduceAnchored, 3000)).toBeGreaterThan(0.2)
   })
 })

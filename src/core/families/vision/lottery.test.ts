@@ -12,8 +12,8 @@ const hexes = (list: readonly { publicKey: Uint8Array }[]): string[] => list.map
 const all = (): boolean => true
 const anySeed = fc.uint8Array({ minLength: 32, maxLength: 32 })
 
-describe('the draw', () => {
-  it('V013, F-50: winner and backups are distinct, for every pool from one to a thousand', () => {
+describe('vision draw', () => {
+  it('draws a distinct winner and backups for pools of one to a thousand agents', () => {
     for (const n of [1, 2, 3, 6, 7, 8, 50, 1000]) {
       const roll = keysOf(n)
       for (let i = 0; i < 20; i++) {
@@ -24,7 +24,7 @@ describe('the draw', () => {
     }
   })
 
-  it('F-50: the draw of the seed, with replacement, names 2.8 of three nodes and 4.9 of eight on average; this one names all it can', () => {
+  it('fills the list with distinct agents, whereas drawing with replacement averages 2.8 of three and 4.9 of eight', () => {
     const namesWithReplacement = (n: number): number => {
       const named = new Set<number>()
       const drawn = seedAt(n)
@@ -42,7 +42,7 @@ describe('the draw', () => {
     expect(drawList(seedAt(0), keysOf(8), all, SIZE)).toHaveLength(7)
   })
 
-  it('V012, V091: the winner is the name at (u64 · n) >> 64', () => {
+  it('picks the winner at index (u64 · n) >> 64', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 40 }), (seed, n) => {
         const roll = keysOf(n)
@@ -52,7 +52,7 @@ describe('the draw', () => {
     )
   })
 
-  it('D-43: bits above 2^63 are not a sign, and no index reaches n', () => {
+  it('reads the draw as an unsigned integer and never returns index n', () => {
     const top = new Uint8Array(32).fill(0xff)
     expect(u64FromSeed(top)).toBe(2n ** 64n - 1n)
     expect(indexOfDraw(2n ** 64n - 1n, 1)).toBe(0)
@@ -62,7 +62,7 @@ describe('the draw', () => {
     expect(u64FromSeed(Uint8Array.from({ length: 32 }, (_, i) => (i === 0 ? 1 : 0))), 'little-endian').toBe(1n)
   })
 
-  it('V118: in a pool of a thousand at most seven hashes are needed, and everybody comes up', () => {
+  it('eventually draws every agent in a pool of a thousand as the winner', () => {
     const roll = keysOf(1000)
     const winners = new Set<string>()
     for (let i = 0; i < 12_000; i++) winners.add(toHex(drawList(seedAt(i), roll, all, 1)[0]!.publicKey))
@@ -70,8 +70,8 @@ describe('the draw', () => {
   })
 })
 
-describe('R1: nothing that a proposer can vary moves the others', () => {
-  it('one heartbeat more or less takes one name out, and the others keep their order (F-07)', () => {
+describe('grinding resistance (R1)', () => {
+  it('keeps the order of the other agents when one agent drops out of the pool', () => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 2, max: 30 }), fc.nat(), (seed, n, pick) => {
         const roll = keysOf(n)
@@ -83,11 +83,11 @@ describe('R1: nothing that a proposer can vary moves the others', () => {
     )
   })
 
-  it('grinding: six names of 25, five of which sleep or wake at will, win no more than six of 25 awake; by an index into the pool alone they would', () => {
+  it('gives an attacker no extra wins for toggling five of its six agents, unlike indexing into the pool', () => {
     const SLEEPERS = [4, 9, 14, 19, 24]
     const roll = keysOf(25)
     const own = new Set([12, ...SLEEPERS].map(place => toHex(roll[place]!)))
-    // Whoever made the block before chooses which of its five sleepers' heartbeats it holds.
+    // The previous proposer chooses which heartbeats of its five optional agents to include.
     const isAwake = (place: number, choice: number): boolean => !SLEEPERS.includes(place) || ((choice >> SLEEPERS.indexOf(place)) & 1) === 0
     const indexOfPool = (seed: Uint8Array, choice: number): string => {
       const pool = roll.filter((_, place) => isAwake(place, choice))
@@ -102,8 +102,8 @@ describe('R1: nothing that a proposer can vary moves the others', () => {
   })
 })
 
-describe('seeds', () => {
-  it('V011, V088–V090: every part counts: rank seed, next height, salt and rotation', () => {
+describe('rotation seeds and ranks', () => {
+  it('changes the seed when the rank seed, height, salt or rotation changes', () => {
     const salt = epochSalt(seedAt(1), 0)
     const base = toHex(rotationSeed(seedAt(0), 7, salt, 0))
     const others = [
@@ -115,12 +115,12 @@ describe('seeds', () => {
     expect(new Set([base, ...others]).size).toBe(5)
   })
 
-  it('D-42: another network and another beginning of the family give another salt', () => {
+  it('changes the salt for a different network or start height', () => {
     const salts = [epochSalt(seedAt(0), 0), epochSalt(seedAt(1), 0), epochSalt(seedAt(0), 16)].map(toHex)
     expect(new Set(salts).size).toBe(3)
   })
 
-  it('F-51: ranks count through the rotations and back', () => {
+  it('converts between ranks and list positions in both directions', () => {
     for (const size of [1, 3, 7])
       for (let rank = 0; rank < 50; rank++) {
         const place = placeOfRank(rank, size)
@@ -130,8 +130,8 @@ describe('seeds', () => {
   })
 })
 
-describe('V005, V014, V093, V094: jitter', () => {
-  it('F-56: it lies in 50 … 399 ms, both ends are reached, and 400 never is', () => {
+describe('jitter', () => {
+  it('ranges from 50 to 399 ms inclusive', () => {
     const seen = new Set<number>()
     const [key] = keysOf(1)
     for (let i = 0; i < 6000; i++) seen.add(jitterOf(seedAt(i), key!, DEFAULT_JITTER_MIN_MS, DEFAULT_JITTER_MAX_MS))
@@ -139,23 +139,28 @@ describe('V005, V014, V093, V094: jitter', () => {
     expect(Math.max(...seen)).toBe(399)
   })
 
-  it('V137: the same for the same seed and node, another for another node', () => {
+  it('is deterministic for a seed and node, and differs between nodes', () => {
     const [a, b] = keysOf(2)
     expect(jitterOf(seedAt(0), a!, 50, 400)).toBe(jitterOf(seedAt(0), a!, 50, 400))
     expect(jitterOf(seedAt(0), a!, 50, 400)).not.toBe(jitterOf(seedAt(0), b!, 50, 400))
   })
 })
 
-describe('V134: the lottery is fair', () => {
+describe('fairness of the lottery', () => {
   const HEIGHTS = 10_000
-  /** χ² with 9 degrees of freedom exceeds this with probability 0.001. The seeds are fixed, so the test always comes out alike. */
+  /**
+   * χ² with 9 degrees of freedom exceeds this value with probability 0.001. The seeds are fixed, so
+   * the test is deterministic.
+   */
   const CRITICAL = 27.88
   const chiSquare = (counts: readonly number[]): number => {
     const expected = counts.reduce((sum, count) => sum + count, 0) / counts.length
     return counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0)
   }
 
-  /** Wins of ten agents in each place of the list, through the real seeds and the real draw. */
+  /**
+   * Counts how often each of ten agents gets each slot of the list, using the real seeds and draw.
+   */
   const winsBySlot = (chain: number, inPool: (place: number) => boolean = all): number[][] => {
     const roll = keysOf(10)
     const salt = epochSalt(seedAt(chain), 0)
@@ -168,18 +173,18 @@ describe('V134: the lottery is fair', () => {
     return counts
   }
 
-  it.each([1, 2, 3])('chi-square over 10,000 heights and ten agents, chain %i: winner, first and last backup', chain => {
+  it.each([1, 2, 3])('passes a chi-square test for the winner and the first and last backup over 10,000 heights and ten agents (chain %i)', chain => {
     const counts = winsBySlot(chain)
     for (const slot of [0, 1, 6]) expect(chiSquare(counts[slot]!), `slot ${slot}`).toBeLessThan(CRITICAL)
   })
 
-  it('it stays fair among those who are left when some are passed over', () => {
+  it('stays fair among the remaining agents when some are outside the pool', () => {
     const winners = winsBySlot(4, place => place % 3 !== 0)[0]!
     expect(winners.filter((_, place) => place % 3 === 0)).toEqual([0, 0, 0, 0])
     expect(chiSquare(winners.filter((_, place) => place % 3 !== 0)), '5 degrees of freedom, 0.001').toBeLessThan(20.52)
   })
 
-  it('the measure would see a bias: one agent in ten that wins a fifth more than its share', () => {
+  it('detects the bias of one agent in ten winning a fifth more than its share', () => {
     expect(chiSquare([1200, ...Array.from({ length: 9 }, () => 8800 / 9)])).toBeGreaterThan(CRITICAL)
   })
 })

@@ -1,62 +1,81 @@
 /**
- * The draw of a winner and its backups, as pure functions of bytes. `vectors/vision.json` holds examples.
+ * Draws vision's winner and backups, using pure functions of bytes. `vectors/vision.json` has
+ * examples.
  *
- *     salt      H("mining-epoch-v1", chain id, height at which the family began to rule)
+ *     salt      H("mining-epoch-v1", chain id, height at which the family took effect)
  *     seed      H("mining", rankSeed, next height, salt, rotation)
  *     draw 0    u64(seed); draw i + 1: u64(H("reroll", seed, i))
- *     index     (u64 · n) >> 64 among the n names that are left
+ *     index     (u64 · n) >> 64 among the n remaining agents
  *
- * The seed of the original draws with replacement, so that a backup may be the winner once more; here a drawn name is taken off the roll: a Fisher–Yates shuffle that
- * stops when the list is full.
+ * The original design draws with replacement, so a backup may be the winner again. This draw is a
+ * Fisher–Yates shuffle that stops when the list is full, so it never repeats an agent.
  *
- * The roll is every *settled* registration, in the order of their coming (sorted by key before version 7 of the rules); whoever is drawn and not in the pool is passed over. Drawing by index among the pool alone would
- * be open to grinding: the seed of a height is known one block before the pool is, and one heartbeat more or less in that block would draw everybody anew. Registrations
- * older than the seed cannot be chosen any more, so a proposer can only move itself in or out, and all others keep their order.
+ * The shuffle runs over the roster, which holds every *settled* registration in registration order
+ * (sorted by key before rules version 7). A drawn agent that is not in the pool is skipped.
+ * Indexing into the pool alone would allow grinding, because a height's seed is known one block
+ * before its pool, and including or omitting one heartbeat in that block would change the whole
+ * draw. The roster is fixed before the seed is known, so a proposer can only move an agent into or
+ * out of the list. All other agents keep their order.
  */
 import { u32le, u64le } from '../../bytes'
 import { taggedHash } from '../../crypto/hash'
 import type { RankedProposer } from '../family'
 
-/** Bits of a draw. */
+/** Bits in a draw, which is read as a u64. */
 const DRAW_BITS = 64n
 
-/** @param chainId hash of the genesis, 32 bytes. @param began height of the state in which the family began to rule: a change of family changes the salt */
+/**
+ * @param chainId the 32-byte genesis hash
+ * @param began the height at which the family took effect, so that every change of family changes
+ *   the salt
+ */
 export function epochSalt(chainId: Uint8Array, began: number): Uint8Array {
   return taggedHash('mining-epoch-v1', chainId, u32le(began))
 }
 
-/** @param rankSeed seed(h − 2) of the block's own branch. @param height of the block to be made. @param rotation how many full lists have passed */
+/**
+ * Returns the seed for one list (rotation) of a height.
+ * @param rankSeed the beacon seed(h − 2) on the block's own branch
+ * @param height the height of the block to propose
+ * @param rotation the number of full lists that have passed
+ */
 export function rotationSeed(rankSeed: Uint8Array, height: number, salt: Uint8Array, rotation: number): Uint8Array {
   return taggedHash('mining', rankSeed, u64le(height), salt, u32le(rotation))
 }
 
-/** To ask a short array for its buffer makes an engine allocate one. */
+/**
+ * A reusable buffer. Accessing `.buffer` of a small typed array would force the engine to allocate
+ * one.
+ */
 const staged = new DataView(new ArrayBuffer(8))
 
-/** The first eight bytes, little-endian. */
+/** Reads the first eight bytes as a little-endian integer. */
 export function u64FromSeed(seed: Uint8Array): bigint {
   for (let i = 0; i < 8; i++) staged.setUint8(i, seed[i]!)
   return staged.getBigUint64(0, true)
 }
 
-/** Scales a draw to 0 … n − 1 without a modulo; the bias is at most n / 2⁶⁴. */
+/** Scales a draw to the range 0 to n − 1 without a modulo. The bias is at most n / 2⁶⁴. */
 export function indexOfDraw(draw: bigint, n: number): number {
   return Number((draw * BigInt(n)) >> DRAW_BITS)
 }
 
-/** The 32 bytes whose first eight are draw number `draw`. */
+/** Returns the 32-byte ticket of draw number `draw`. Its first eight bytes are the drawn value. */
 function ticketOfDraw(seed: Uint8Array, draw: number): Uint8Array {
   return draw === 0 ? seed : taggedHash('reroll', seed, u32le(draw - 1))
 }
 
 /**
- * At most one hash per name on the roll, and `size` hashes where everybody on it is in the pool.
- * @param roll distinct public keys; those of who is not in the pool are not read. @param inPool by place on the roll
- * @returns winner first; shorter than `size` only when the pool is
+ * Draws a winner and its backups. This takes at most one hash per roster entry, and at most `size`
+ * hashes if the whole roster is in the pool.
+ * @param roster distinct public keys; entries outside the pool are never read
+ * @param inPool returns whether the agent at a roster index is in the pool
+ * @returns the list with the winner first; shorter than `size` only if the pool is smaller than
+ *   that
  */
 export function drawList(seed: Uint8Array, roll: readonly Uint8Array[], inPool: (place: number) => boolean, size: number): RankedProposer[] {
   const list: RankedProposer[] = []
-  // A shuffle of a few places: only what has been moved is written down.
+  // The shuffle touches few entries, so record only the swaps instead of copying the roster.
   const moved = new Map<number, number>()
   for (let draw = 0; draw < roll.length && list.length < size; draw++) {
     const ticket = ticketOfDraw(seed, draw)
@@ -68,19 +87,25 @@ export function drawList(seed: Uint8Array, roll: readonly Uint8Array[], inPool: 
   return list
 }
 
-/** From `minMs` to `maxMs` − 1. @param baseSeed that of rotation 0 */
+/**
+ * Returns a proposer's jitter, from `minMs` to `maxMs` − 1.
+ * @param baseSeed the seed of rotation 0
+ */
 export function jitterOf(baseSeed: Uint8Array, publicKey: Uint8Array, minMs: number, maxMs: number): number {
   return minMs + Number(u64FromSeed(taggedHash('jitter', baseSeed, publicKey)) % BigInt(maxMs - minMs))
 }
 
-/** Where a rank stands: ranks count through the lists of all rotations. */
+/**
+ * A rank expressed as a list (rotation) and a slot in it. Ranks count consecutively through all
+ * lists.
+ */
 export interface Place {
   rotation: number
-  /** 0: the winner; k: backup k. */
+  /** 0 for the winner, and k for backup k. */
   slot: number
 }
 
-/** @param size places in one list, at least 1 */
+/** @param size the number of slots in a list, at least 1 */
 export function placeOfRank(rank: number, size: number): Place {
   return { rotation: Math.floor(rank / size), slot: rank % size }
 }

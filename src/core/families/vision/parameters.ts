@@ -1,4 +1,4 @@
-/** What a network can set about vision, and the defaults: the constants of the seed. */
+/** The configurable parameters of the vision family. The defaults come from the original design. */
 import { decode, decodeChecked, encode } from '../../codec'
 import { MAX_PARAMETER_BYTES } from '../../limits'
 import { fail } from '../../result'
@@ -10,42 +10,53 @@ import type { ValueOf } from '../../ssz'
 const U8 = new UintNumberType(1)
 const U16 = new UintNumberType(2)
 
-/** "About two seconds" from block to block. */
+/** Default time between blocks. */
 export const DEFAULT_INTERVAL_MS = 2000
-/** CLAIM_TIMEOUT_MS: how long one place in the list waits for the one before it. */
+/** Default claim timeout, which is how long each slot in a list waits for the previous one. */
 export const DEFAULT_SLOT_MS = 1200
-/** How old the newest heartbeat on the chain may be, blocks. */
+/** Default maximum age, in blocks, of a pool member's latest heartbeat. */
 const DEFAULT_HEARTBEAT_WITHIN = 8
-/** How old a registration must be before its key is drawn, blocks: no seed is known so far ahead. */
+/**
+ * Default age, in blocks, that a registration must reach before its key is drawn. No beacon is
+ * known that far in advance.
+ */
 const DEFAULT_SETTLING_BLOCKS = 16
-/** BACKUP_SLOTS: places in a list after the winner's. */
+/** Default number of slots in a list after the winner's. */
 export const DEFAULT_BACKUPS = 6
-/** WINNER_JITTER_MIN_MS: shortest wait of a proposer inside its slot. */
+/** Default minimum time that a proposer waits within its slot. */
 export const DEFAULT_JITTER_MIN_MS = 50
-/** WINNER_JITTER_MAX_MS. It is never reached: the longest jitter is one less. */
+/** Default upper bound on the jitter. It is exclusive, so the longest jitter is 1 ms less. */
 export const DEFAULT_JITTER_MAX_MS = 400
-/** MIN_READY_PEERS: how many have to answer before a node uses its turn. */
+/** Default number of responsive peers that a node needs before it uses its turn. */
 const DEFAULT_MIN_READY_PEERS = 1
-/** MAX_DESYNC_BLOCKS: how far a node may be off its peers, either way. */
+/** Default number of blocks by which a node may be ahead of or behind its peers. */
 const DEFAULT_MAX_DESYNC_BLOCKS = 2
-/** ELIGIBLE_STREAK_REQUIRED: snapshots in a row within that; one lucky look is not enough. */
+/**
+ * Default number of consecutive in-sync snapshots required, so that one lucky snapshot is not
+ * enough.
+ */
 const DEFAULT_ELIGIBLE_STREAK = 3
-/** Time between two snapshots. */
+/** Default interval between sync snapshots. */
 const DEFAULT_SNAPSHOT_MS = 1000
 
-/** More backups than turns that one block may count as missed would leave some of them uncounted. */
+/** Maximum number of backups. It limits a block to seven missed turns, as in the other families. */
 const MAX_BACKUPS = 7
 /**
- * Heartbeats name one of the 256 block hashes that the state keeps, and half of that is left for them to arrive. One that names a block older than the room's lifetime is
- * refused, so a longer window would mean nothing.
+ * A heartbeat references one of the 256 block hashes in the state, and half of that span is
+ * reserved for its delivery. A heartbeat that references a block older than the room's heartbeat
+ * lifetime is rejected, so a longer window would have no effect.
  */
 const MAX_HEARTBEAT_WITHIN = 128
-/** A longer jitter is no jitter but a slot. */
+/** A longer jitter would act as a slot of its own. */
 const MAX_JITTER_MS = 10_000
 
 /**
- * `heartbeatWithin` and `settlingBlocks` (blocks), `backups` (places after the winner), `jitterMinMs` … `jitterMaxMs` (the second excluded) decide about blocks. The rest
- * is how a node judges whether it may use its own turn: peers it needs, blocks it may be off, snapshots in a row, ms between two of them.
+ * The parameters of vision. These determine who proposes and when:
+ * - `heartbeatWithin` and `settlingBlocks`, both in blocks.
+ * - `backups`: the number of slots after the winner's.
+ * - `jitterMinMs` (inclusive) and `jitterMaxMs` (exclusive).
+ *
+ * The others configure a node's local check of whether it may use its turn (see `GateRules`).
  */
 export const Parameters = new ContainerType({
   heartbeatWithin: U8,
@@ -72,12 +83,12 @@ const defaults: VisionParameters = {
   snapshotMs: DEFAULT_SNAPSHOT_MS
 }
 
-/** Defaults with some of them replaced, encoded as a configuration holds them. */
+/** Encodes the default parameters, with `changes` applied, for use in a chain configuration. */
 export function encodeParameters(changes: Partial<VisionParameters> = {}): Uint8Array {
   return encode(Parameters, { ...defaults, ...changes })
 }
 
-/** @returns `bad-config` with the first reason, or null */
+/** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
   if (!decoded.ok) return fail('bad-config', `parameters of vision: ${decoded.code}`)
@@ -88,7 +99,7 @@ export function checkParameters(config: ChainConfig): Failure | null {
 function ranges(parameters: VisionParameters): { name: string; value: number; least: number; most: number }[] {
   const { heartbeatWithin, settlingBlocks, backups, jitterMinMs, jitterMaxMs, minReadyPeers, maxDesyncBlocks, eligibleStreak, snapshotMs } = parameters
   return [
-    // A heartbeat takes a block to arrive and may miss one.
+    // A heartbeat takes one block to arrive and may miss another.
     { name: 'heartbeatWithin', value: heartbeatWithin, least: 3, most: MAX_HEARTBEAT_WITHIN },
     { name: 'settlingBlocks', value: settlingBlocks, least: 3, most: MAX_HEARTBEAT_WITHIN },
     { name: 'backups', value: backups, least: 0, most: MAX_BACKUPS },
@@ -101,5 +112,5 @@ function ranges(parameters: VisionParameters): { name: string; value: number; le
   ]
 }
 
-/** @param config has passed `checkParameters` */
+/** @param config must have passed `checkParameters` */
 export const parametersOf = (config: ChainConfig): VisionParameters => decodeChecked(Parameters, config.parameters)

@@ -21,7 +21,7 @@ const SLOT_MS = 1200
 const INTERVAL_MS = 2000
 const NEVER = 100_000
 
-/** @param mode 0 fixed, 1 adaptive */
+/** @param mode 0 for fixed, 1 for adaptive */
 function visionNetwork(founders: number, changes: Partial<VisionParameters> = {}, parameters: Partial<Genesis> = {}, mode = 0): TestNetwork {
   const config = { ...vision.defaultConfig(mode), parameters: encodeParameters(changes) }
   return createNetwork(founders, { config, heartbeatTtl: NEVER, ...parameters })
@@ -35,14 +35,14 @@ const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.fam
 const keysOf = (list: readonly { publicKey: Uint8Array }[]): string[] => list.map(({ publicKey }) => toHex(publicKey))
 const poolOf = (network: TestNetwork, parent: BlockEntry): string[] => familyOn(network, parent).pool!(stateOf(parent)).map(toHex)
 
-/** The next block, executed and in the tree. */
+/** Builds the next block, adds it to the tree and executes it. */
 function grow(network: TestNetwork, parent: BlockEntry, options: Parameters<typeof makeBlock>[2] = {}): BlockEntry {
   const entry = addBlock(network.tree, makeBlock(network, parent, options))
   assert(network.tree.stateOf(entry) !== null, 'a valid block')
   return entry
 }
 
-/** Heartbeats of these founders, as they would put them into the block after `parent`. */
+/** Returns these founders' heartbeats for the block after `parent`. */
 function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): Transaction[] {
   return numbers.map(number => {
     const signer = network.signers[number]!
@@ -50,14 +50,14 @@ function heartbeats(network: TestNetwork, parent: BlockEntry, numbers: readonly 
   })
 }
 
-/** The rank 0 … of whoever of these founders comes first in the list. */
+/** Returns the best rank that any of these founders holds in the first list. */
 function rankAmong(network: TestNetwork, parent: BlockEntry, numbers: readonly number[]): number {
   const wanted = new Set(numbers.map(number => toHex(network.signers[number]!.publicKey)))
   return keysOf(familyOn(network, parent).ranking(stateOf(parent))).findIndex(key => wanted.has(key))
 }
 
-describe('the pool (V042, V070, D-45)', () => {
-  it('V042: sorted by key, each once, and the same for every node that has the state (V002, V104, F-02)', () => {
+describe('vision pool', () => {
+  it('is sorted by key, has no duplicates and gives the same ranking on every node with the same state', () => {
     const network = visionNetwork(9)
     const pool = poolOf(network, network.tree.final)
     expect(pool).toEqual([...pool].sort())
@@ -68,7 +68,7 @@ describe('the pool (V042, V070, D-45)', () => {
     )
   })
 
-  it('D-45: who sends no heartbeat for eight blocks drops out, and is back with the next one', () => {
+  it('drops an agent after eight blocks without a heartbeat and restores it on its next heartbeat', () => {
     const network = visionNetwork(4)
     let parent = network.tree.final
     const sleeper = toHex(network.signers[3]!.publicKey)
@@ -81,7 +81,7 @@ describe('the pool (V042, V070, D-45)', () => {
     expect(poolOf(network, parent)).toHaveLength(4)
   })
 
-  it('a proposer that leaves all other heartbeats out does not get the pool for itself: below two thirds of the members the short window does not count', () => {
+  it('ignores the short heartbeat window when it covers less than two thirds of the members, so a censoring proposer cannot take over', () => {
     const network = visionNetwork(4, {}, { heartbeatTtl: 16 })
     let parent = network.tree.final
     for (let height = 1; height <= 12; height++) {
@@ -90,7 +90,7 @@ describe('the pool (V042, V070, D-45)', () => {
     }
   })
 
-  it('F-03, D-44: a new key is drawn only once its registration is older than any seed that it could have been chosen for', () => {
+  it('admits a new key only after settlingBlocks, so that the key cannot be chosen for a known beacon', () => {
     const network = visionNetwork(4, { settlingBlocks: 5 })
     const guest = signerAt(4)
     network.signers.push(guest)
@@ -101,7 +101,7 @@ describe('the pool (V042, V070, D-45)', () => {
     }
   })
 
-  it('V118: a pool of a thousand gives lists of seven', () => {
+  it('draws lists of seven from a pool of a thousand', () => {
     const { genesis, rules } = visionNetwork(1)
     const state = genesisState(genesis, new StateIndex())
     const [founder] = state.agents()
@@ -119,7 +119,7 @@ describe('the pool (V042, V070, D-45)', () => {
   })
 })
 
-describe('turns and claims (F-51, F-54)', () => {
+describe('vision turns and claims', () => {
   const network = visionNetwork(9)
   const parent = network.tree.final
   const state = stateOf(parent)
@@ -127,13 +127,13 @@ describe('turns and claims (F-51, F-54)', () => {
   const clock = clockOn(parent)
   const list = family.ranking(state)
 
-  it('V043: who is on the list has the turn of its place; the claim says which', () => {
+  it('gives each listed agent the rank of its slot and a claim that names the slot', () => {
     list.forEach(({ publicKey }, slot) => {
       expect(family.turnOf(state, publicKey, clock)).toEqual({ rank: slot, claim: encode(VisionClaim, { rotation: 0, slot }) })
     })
   })
 
-  it('F-51: who is not on this list comes up on a later one, and nobody is asked twice for one place', () => {
+  it('gives agents outside the first list distinct later ranks', () => {
     const others = network.signers.filter(({ publicKey }) => !list.some(entry => equalBytes(entry.publicKey, publicKey)))
     expect(others).toHaveLength(2)
     const turns = others.map(({ publicKey }) => family.turnOf(state, publicKey, clock)!)
@@ -141,7 +141,7 @@ describe('turns and claims (F-51, F-54)', () => {
     expect(new Set(turns.map(({ rank }) => rank)).size).toBe(2)
   })
 
-  it('V040, F-51: after a full rotation each gets another try, by a fresh draw', () => {
+  it('gives every agent another turn from a fresh draw after a full rotation', () => {
     const later = { ...clock, start: clock.anchor + 7 * SLOT_MS }
     const ranks = network.signers.map(({ publicKey }) => family.turnOf(state, publicKey, later)!.rank)
     expect(Math.min(...ranks)).toBeGreaterThanOrEqual(7)
@@ -153,7 +153,7 @@ describe('turns and claims (F-51, F-54)', () => {
     expect(order(later)).not.toEqual(order(clock))
   })
 
-  it('a chain that has slept for a day goes on with the slot of this moment', () => {
+  it('resumes at the current slot after the chain has been idle for a day', () => {
     const start = clock.anchor + 86_400_000
     const turn = family.turnOf(state, list[0]!.publicKey, { ...clock, start })!
     expect(turn.rank).toBeGreaterThanOrEqual(86_400_000 / SLOT_MS)
@@ -168,7 +168,7 @@ describe('turns and claims (F-51, F-54)', () => {
     return { ...made, ...change }
   }
 
-  it('V049: a block from the holder of a slot passes', () => {
+  it('accepts a block from the holder of a slot', () => {
     for (let slot = 0; slot < 7; slot++) expect(family.checkTurn(state, header(slot))).toBeNull()
   })
 
@@ -182,15 +182,15 @@ describe('turns and claims (F-51, F-54)', () => {
     ['a claim with a byte to spare', { claim: new Uint8Array(6) }, 'bad-claim'],
     ['a slot that has not begun', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS - 1 }, 'bad-timestamp'],
     ['a slot that has begun for a while', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS + 1 }, 'bad-timestamp']
-  ])('F-54, V049: %s is refused', (_what, change, code) => {
+  ])('rejects %s', (_what, change, code) => {
     expect(family.checkTurn(state, header(1, change))).toMatchObject({ code })
   })
 
-  it('V117: slot k begins k · 1200 ms after the first, up to 7200 ms', () => {
+  it('starts slot k at k · 1200 ms after the first, up to 7200 ms', () => {
     expect([0, 1, 6].map(slot => header(slot).timestamp - TEST_TIME - INTERVAL_MS)).toEqual([0, 1200, 7200])
   })
 
-  it('V044: a proposer speaks in its slot plus a jitter of 50 … 399 ms; votes are due when the slot begins (F-55)', () => {
+  it('schedules the proposal 50 to 399 ms into the slot, and the votes at the start of the slot', () => {
     list.forEach(({ publicKey }, slot) => {
       const turn = family.turnOf(state, publicKey, clock)!
       const jitter = family.proposalTime(state, turn, publicKey, clock) - clock.anchor - slot * SLOT_MS
@@ -200,7 +200,7 @@ describe('turns and claims (F-51, F-54)', () => {
     })
   })
 
-  it('the jitter stays within a third of a short slot', () => {
+  it('keeps the jitter within a third of a short slot', () => {
     const quick = createNetwork(9, { config: { ...vision.defaultConfig(0), slotMs: 120 }, heartbeatTtl: NEVER })
     const quickState = stateOf(quick.tree.final)
     const quickFamily = quick.rules.familyOf(quickState)
@@ -214,7 +214,7 @@ describe('turns and claims (F-51, F-54)', () => {
     expect(new Set(jitters).size).toBeGreaterThan(1)
   })
 
-  it('V119: the number of backups is a parameter; a list is never longer than the pool', () => {
+  it('uses the configured number of backups, capped by the pool size', () => {
     const sizeOf = (founders: number, backups: number): number => {
       const other = visionNetwork(founders, { backups })
       return familyOn(other, other.tree.final).ranking(stateOf(other.tree.final)).length
@@ -222,7 +222,7 @@ describe('turns and claims (F-51, F-54)', () => {
     expect([sizeOf(9, 0), sizeOf(9, 2), sizeOf(9, 7), sizeOf(3, 6), sizeOf(1, 6)]).toEqual([1, 3, 8, 3, 1])
   })
 
-  it('F-53: a single node wins every slot', () => {
+  it('gives every slot to a single node', () => {
     const alone = visionNetwork(1)
     const aloneState = stateOf(alone.tree.final)
     const aloneFamily = alone.rules.familyOf(aloneState)
@@ -233,8 +233,8 @@ describe('turns and claims (F-51, F-54)', () => {
   })
 })
 
-describe('blocks', () => {
-  it('V039, V108: a chain of primaries has a block every two seconds', () => {
+describe('vision blocks', () => {
+  it('produces a block every two seconds while the winners propose', () => {
     const network = visionNetwork(4)
     let parent = network.tree.final
     for (let height = 1; height <= 5; height++) {
@@ -243,7 +243,7 @@ describe('blocks', () => {
     }
   })
 
-  it('V110, V148: a backup builds on, and those before it are charged for their turn', () => {
+  it('rewards a backup that proposes and penalises the agents that it skipped', () => {
     const network = visionNetwork(4)
     const parent = network.tree.final
     const list = familyOn(network, parent).ranking(stateOf(parent))
@@ -254,13 +254,13 @@ describe('blocks', () => {
     expect(balance(0, parent) - balance(0, entry)).toBe(network.genesis.missedSlotPenalty)
     expect(balance(3, parent) - balance(3, entry)).toBe(0n)
     expect(balance(2, entry) - balance(2, parent)).toBe(network.genesis.blockReward)
-    // The next block of one that was late clears its count.
+    // Proposing a block resets an agent's count of missed turns.
     const next = familyOn(network, entry).ranking(stateOf(entry))
     const again = grow(network, entry, { rank: keysOf(next).indexOf(toHex(list[0]!.publicKey)) })
     expect(stateOf(again).agent(list[0]!.publicKey)!.missed).toBe(0)
   })
 
-  it('what a block holds does not move the list of the next height (F-06, F-07)', () => {
+  it('does not let a block’s contents change the list of the next height', () => {
     const lists = [0, 1, 2, 3, 4, 5].map(count => {
       const network = visionNetwork(4)
       const [a, b] = network.signers
@@ -271,7 +271,7 @@ describe('blocks', () => {
     for (const list of lists) expect(list).toEqual(lists[0])
   })
 
-  it('a second execution comes to the same state (V016)', () => {
+  it('reaches the same state when a block is executed again', () => {
     const network = visionNetwork(4, {}, {}, 1)
     let parent = network.tree.final
     for (let height = 1; height <= 6; height++) {
@@ -285,8 +285,8 @@ describe('blocks', () => {
   })
 })
 
-describe('the mode adaptive', () => {
-  it('V152: the fewer are doubtful, the fewer backups; the list is long enough that all of it is doubtful in less than one case of 1,024', () => {
+describe('adaptive mode', () => {
+  it('uses fewer backups when fewer agents are unreliable, keeping fully unreliable lists to 1 in 1,024', () => {
     expect(backupsByAvailability(10, 0, 6)).toBe(1)
     expect(backupsByAvailability(10, 1, 6)).toBe(1)
     expect(backupsByAvailability(1000, 100, 6)).toBe(2)
@@ -300,11 +300,11 @@ describe('the mode adaptive', () => {
     }
   })
 
-  it('V151: jitter grows with the pool up to eight members; one alone has none', () => {
+  it('scales the jitter with the pool size, from none for one member to the full value for eight', () => {
     expect([1, 2, 8, 1000].map(pool => jitterByPool(399, pool))).toEqual([0, 57, 399, 399])
   })
 
-  it('V149: the timeout follows latency, within one and four times the configured one', () => {
+  it('keeps the claim timeout between one and four times the configured value', () => {
     let timeout = SLOT_MS
     for (let i = 0; i < 20; i++) timeout = timeoutAfterBlock(timeout, SLOT_MS, true)
     expect(timeout).toBe(4 * SLOT_MS)
@@ -312,7 +312,7 @@ describe('the mode adaptive', () => {
     expect(timeout).toBe(SLOT_MS)
   })
 
-  it('V149: on the chain it grows when somebody reliable was passed over, and not for those who were silent already', () => {
+  it('raises the claim timeout when a reliable agent is skipped, but not when an already unreliable one is', () => {
     const network = visionNetwork(4, {}, {}, 1)
     const slotLength = (parent: BlockEntry): number => {
       const family = familyOn(network, parent)
@@ -336,8 +336,8 @@ describe('the mode adaptive', () => {
   })
 })
 
-describe('configuration', () => {
-  it('V017–V025: the defaults are those of the seed, and they pass', () => {
+describe('vision configuration', () => {
+  it('has valid defaults that match the original design', () => {
     for (const mode of [0, 1]) expect(checkConfig(vision.defaultConfig(mode))).toBeNull()
     const { gate, heartbeatTtl, config } = vision.create(vision.defaultConfig(0), createNetwork(1).genesis)
     expect(gate).toMatchObject({ minReadyPeers: 1, maxDesyncBlocks: 2, eligibleStreak: 3, snapshotMs: 1000, backups: 6, jitterMinMs: 50, jitterMaxMs: 400 })
@@ -353,11 +353,11 @@ describe('configuration', () => {
     ['a jitter like a slot', { jitterMaxMs: 20_000 }],
     ['snapshots without end', { snapshotMs: 10 }],
     ['a streak that nobody reaches', { eligibleStreak: 61 }]
-  ])('refuses %s', (_what, changes) => {
+  ])('rejects %s', (_what, changes) => {
     expect(checkConfig({ ...vision.defaultConfig(0), parameters: encodeParameters(changes) })).toMatchObject({ code: 'bad-config' })
   })
 
-  it('refuses parameters that are not one canonical encoding', () => {
+  it('rejects parameter bytes of the wrong length', () => {
     const { parameters } = vision.defaultConfig(0)
     for (const bytes of [new Uint8Array(0), parameters.slice(1), Uint8Array.of(...parameters, 0)])
       expect(checkConfig({ ...vision.defaultConfig(0), parameters: bytes })).toMatchObject({ code: 'bad-config' })

@@ -1,9 +1,13 @@
 /**
- * Vision: a public lottery among those whom the chain has heard from lately. Each height has a list of a winner and its backups, drawn from the seed of two
- * heights ago; each place has its slot, counted from the parent's timestamp, and after the last one the next list (rotation) begins.
+ * The vision family, a public lottery among the agents with a recent heartbeat. Each height has a
+ * list of a winner and its backups, drawn from the beacon of two heights earlier. Each entry gets
+ * one slot, counted from the parent's timestamp. After the last slot the next list (rotation)
+ * starts.
  *
- * "Proof of sync" has two halves that must not be confused. The one that decides is on the chain: a heartbeat names a recent block, so all nodes come to the same
- * pool. The other is a node's opinion of itself, `gate` below: peers, lag and streak say whether it should use its turn, and nobody else can check them.
+ * "Proof of sync" has two separate parts. The on-chain part determines validity: a heartbeat
+ * references a recent block, so all nodes compute the same pool. The local part is `gate` below: a
+ * node uses its peer count, lag and streak to decide whether to use its turn. Other nodes cannot
+ * verify the local part.
  */
 import { compareBytes, equalBytes } from '../../bytes'
 import { decode, decodeChecked, encode } from '../../codec'
@@ -23,45 +27,59 @@ import type { Place } from './lottery'
 import { checkParameters, DEFAULT_INTERVAL_MS, DEFAULT_SLOT_MS, encodeParameters, Parameters, parametersOf } from './parameters'
 import type { VisionParameters } from './parameters'
 
-/** The family's number in a configuration. */
+/** The number that identifies this family in a chain configuration. */
 const FAMILY_VISION = 4
 
 const MODES = ['fixed', 'adaptive'] as const
 
-/** The jitter takes at most this part of a slot: the rest is for the block to arrive and be voted for. */
+/**
+ * The jitter takes at most a third of a slot, which leaves time for the block to arrive and be
+ * voted for.
+ */
 const JITTER_PART = 3
 
 const U8 = new UintNumberType(1)
 const U32 = new UintNumberType(4)
 
-/** The claim in a header: where on which list its proposer stands. */
+/**
+ * The claim in a vision header, which gives the proposer's list (rotation) and its slot in that
+ * list.
+ */
 export const VisionClaim = new ContainerType({ rotation: U32, slot: U8 })
 
-/** So many lists are drawn. When they have passed, most of the pool is gone or the room has slept: from then on everybody who was not penalised has a turn (`lineOn`). */
+/**
+ * Number of lists drawn per height. If they all pass, most of the pool is offline or the room has
+ * been idle. From then on every unpenalised agent gets a turn (see `createRankLookup`).
+ */
 const DRAWN_ROTATIONS = 8
 
-/** What vision remembers: the height of the state in which it began to rule, and the claim timeout now in force. */
+/**
+ * The state that vision carries from block to block: the height at which it took effect, and the
+ * current claim timeout.
+ */
 export const VisionMemory = new ContainerType({ began: U32, timeoutMs: U32 })
 export type VisionMemory = ValueOf<typeof VisionMemory>
 
-/** All that a parent state says about the turns on it. */
+/** The lottery for the block after a given parent state. */
 interface Draw {
-  /** Those who may be drawn, by ascending public key. */
+  /** The agents that may be drawn, sorted by public key. */
   readonly pool: readonly AgentRecord[]
-  /** Places in one list. */
+  /** Number of slots in a list. */
   readonly size: number
-  /** Length of a slot, ms. */
+  /** Length of a slot. */
   readonly timeoutMs: number
   /** Seed of rotation 0. */
   readonly baseSeed: Uint8Array
-  /** @param rotation below DRAWN_ROTATIONS */
+  /** @param rotation must be below DRAWN_ROTATIONS */
   listOf(rotation: number): readonly RankedProposer[]
 }
 
 /**
- * The pool: registered, active, and heard from within `within` blocks. A proposer may leave heartbeats out, and whoever makes eight blocks in a row could leave all
- * others out for ever; therefore the short window counts only while it holds two thirds of the members by the room's own, longer lifetime. While fewer
- * than a third lie, their part of the pool stays below one half.
+ * Returns the active agents with a heartbeat in the last `within` blocks. A proposer can omit
+ * heartbeats, so one that proposes `within` blocks in a row could exclude all other agents
+ * permanently. The short window therefore applies only while it covers two thirds of the agents
+ * that are alive under the room's longer `lifetime`. If fewer than a third of those are Byzantine,
+ * their share of the pool stays below one half.
  */
 function syncedAgents(parent: WorldState, within: number, lifetime: number): readonly AgentRecord[] {
   const members = eligibleAgents(parent, Math.max(within, lifetime))
@@ -69,36 +87,42 @@ function syncedAgents(parent: WorldState, within: number, lifetime: number): rea
   return 3 * synced.length >= 2 * members.length ? synced : members
 }
 
-/** Whom a list is drawn from, each at a place that nobody can choose. */
+/** The agents from which lists are drawn, each at a position that a proposer cannot influence. */
 interface Roll {
-  /** Those who may be drawn, by ascending key. */
+  /** The agents that may be drawn, sorted by public key. */
   readonly pool: readonly AgentRecord[]
-  /** Places without a key belong to those who are passed over. */
+  /** Public keys by roster position. The positions of agents outside the pool are empty. */
   readonly keys: readonly Uint8Array[]
 }
 
 const byKey = (a: AgentRecord, b: AgentRecord): number => compareBytes(a.publicKey, b.publicKey)
 
-/** Whether a registration is older than any seed that could still be chosen for it. */
+/**
+ * Returns a test for whether a registration is old enough that its key cannot have been chosen to
+ * suit the beacon.
+ */
 const settledOn =
   (parent: WorldState, settlingBlocks: number) =>
   ({ registeredAt }: AgentRecord): boolean =>
     registeredAt === 0 || registeredAt + settlingBlocks <= parent.height + 1
 
-/** In the order of the registry, the newest last: of those who are not in the pool no record is read, but of the newest. */
+/**
+ * Builds the roster in registration order. Outside the pool it reads only the newest records, to
+ * find where the settled registrations end.
+ */
 function rollByPlace(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roll {
   let settled = parent.agentCount
   while (settled > 0 && !isSettled(parent.agentAt(settled - 1))) settled--
   const placed = synced.map(agent => ({ agent, place: parent.place(agent.publicKey)! }))
   const old = placed.filter(({ place }) => place < settled)
-  // Nobody settled is left: newcomers must be able to go on.
+  // If no settled agent is in sync, draw from the newcomers so that the chain can continue.
   const drawn = old.length > 0 ? old : placed
   const keys = Array.from<Uint8Array>({ length: old.length > 0 ? settled : parent.agentCount })
   for (const { agent, place } of drawn) keys[place] = agent.publicKey
   return { pool: drawn.map(({ agent }) => agent).sort(byKey), keys }
 }
 
-/** By ascending key. */
+/** Builds the roster in ascending key order, as rules versions before 7 require. */
 function rollByKey(parent: WorldState, synced: readonly AgentRecord[], isSettled: (agent: AgentRecord) => boolean): Roll {
   const members = new Set(synced)
   const settled = parent.agents().filter(isSettled).sort(byKey)
@@ -141,7 +165,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return lineOn(parent, lowestTicketFirst(parent.chain.previousSeed, keys), DRAWN_ROTATIONS * size)
   })
 
-  /** The first rank of an agent that is not below `open`. */
+  /** Returns an agent's first rank at or above `minRank`. */
   const rankOf = (parent: WorldState, publicKey: Uint8Array, open: number): number | null => {
     const draw = drawFor(parent)
     const inPool = draw.pool.some(agent => equalBytes(agent.publicKey, publicKey))
@@ -153,7 +177,10 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return lineFor(parent)(publicKey, open)
   }
 
-  /** The clock with slots as long as the timeout now is, stretched as the round's are. */
+  /**
+   * Returns the clock with the current claim timeout as its slot length, stretched by the same
+   * factor as the round's slots.
+   */
   const paced = (clock: RoundClock, { timeoutMs }: Draw): RoundClock => ({ ...clock, slotMs: Math.floor((clock.slotMs * timeoutMs) / slotMs) })
 
   const slotTime = (draw: Draw, rank: number, clock: RoundClock): number => slotAfterAnchor(rank, paced(clock, draw))
@@ -166,7 +193,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
     return adaptive ? jitterByPool(fitting, draw.pool.length) : fitting
   }
 
-  /** Asked with every input until the turn has come. */
+  /** Cached, because the node asks for the proposal time on every input until its turn starts. */
   const jitterFor = memo((draw: Draw) => memo((self: Uint8Array) => jitterMs(draw, self)))
 
   const timeOfRank = (parent: WorldState, rank: number): number => parent.timestamp + blockIntervalMs + rank * drawFor(parent).timeoutMs
@@ -174,7 +201,8 @@ function create(config: ChainConfig, genesis: Genesis): Family {
   const missed = (parent: WorldState, header: PlacedHeader): readonly Uint8Array[] => {
     const place = readClaim(header)
     assert(place !== null, 'a block with a turn')
-    // Whoever is passed over in the line has gone, and owes nobody a block.
+    // Agents skipped after the drawn lists are presumed offline and are not charged for a missed
+    // turn.
     if (place.rotation >= DRAWN_ROTATIONS) return []
     return drawFor(parent)
       .listOf(place.rotation)

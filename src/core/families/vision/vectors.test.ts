@@ -4,7 +4,10 @@ import { tagged, u32 } from '../../../../scripts/lib/plainHash'
 import { visionVectors } from '../../testing/visionVectors'
 
 const FILE = new URL('../../../../vectors/vision.json', import.meta.url)
-/** `UPDATE_VECTORS=1 npx vitest run src/core/families/vision/vectors.test.ts` writes the file anew: a deliberate change of the protocol. */
+/**
+ * To regenerate the vectors, run `UPDATE_VECTORS=1 npx vitest run` on this file. Do so only for a
+ * deliberate protocol change.
+ */
 const fresh = `${JSON.stringify(visionVectors(), null, 2)}\n`
 if (process.env['UPDATE_VECTORS'] === '1') writeFileSync(FILE, fresh)
 
@@ -40,7 +43,10 @@ function u64(value: number): Buffer {
 
 const drawOf = (hash: string): bigint => Buffer.from(hash, 'hex').readBigUInt64LE(0)
 
-/** The whole roll shuffled in the plainest way, then those who may not be drawn struck out, then cut. */
+/**
+ * An independent draw that shuffles the whole roster, removes the agents outside the pool and
+ * truncates the result.
+ */
 function shuffled(block: Vectors['blocks'][number], rotation: number, size: number): { publicKey: string; ticket: string }[] {
   const seed = tagged('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(rotation))
   const left = block.registered
@@ -52,14 +58,17 @@ function shuffled(block: Vectors['blocks'][number], rotation: number, size: numb
     const ticket = i === 0 ? seed : tagged('reroll', seed, u32(i - 1))
     const at = Number((drawOf(ticket) * BigInt(left.length)) / 2n ** 64n)
     order.push({ publicKey: left[at]!, ticket })
-    // Fisher–Yates puts the first of those left into the hole.
+    // Fisher–Yates moves the first remaining entry into the gap.
     left[at] = left[0]!
     left.shift()
   }
   return order.filter(({ publicKey }) => block.pool.includes(publicKey)).slice(0, size)
 }
 
-/** Behind eight lists: the pool by tickets, then the founders who are not in it. They are the validators of all these heights. */
+/**
+ * Returns the order after the eight drawn lists: the pool by ticket, then the founders outside the
+ * pool by ticket. The founders are the validators at all these heights.
+ */
 function lineOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): string[] {
   const byTicket = (keys: string[]): string[] => keys.sort((a, b) => (tagged('rank', rankSeed, a) < tagged('rank', rankSeed, b) ? -1 : 1))
   const founders = registered.filter(({ registeredAt }) => registeredAt === 0).map(({ publicKey }) => publicKey)
@@ -67,30 +76,30 @@ function lineOf({ rankSeed, pool, registered }: Vectors['blocks'][number]): stri
 }
 
 describe('golden vectors of vision', () => {
-  it('the file holds what this code makes, byte for byte', () => {
+  it('matches the stored file byte for byte', () => {
     expect(stored).toBe(fresh)
     expect(`${JSON.stringify(visionVectors(), null, 2)}\n`).toBe(fresh)
   })
 
-  it('V090, D-42: the salt is the hash of tag, chain id and the height at which the family began', () => {
+  it('derives the salt from the tag, the chain id and the height at which the family took effect', () => {
     expect(vectors.networkId).toBe(tagged('genesis', vectors.genesis))
     expect(vectors.epochSalt).toBe(tagged('mining-epoch-v1', vectors.networkId, u32(0)))
     for (const { began } of vectors.blocks) expect(began).toBe(0)
   })
 
-  it('V011–V013, V088–V092: winner and backups of every height', () => {
+  it('matches an independent draw of the winner and backups at every height', () => {
     expect(vectors.blocks.length).toBeGreaterThanOrEqual(12)
     for (const block of vectors.blocks) {
       const list = block.list.map(({ publicKey, ticket }) => ({ publicKey, ticket }))
       expect(list, `height ${block.height}`).toEqual(shuffled(block, 0, Math.min(7, block.pool.length)))
     }
-    // The chain shows what it is meant to show: some are passed over, and the guest is drawn in the end.
+    // Check that the vectors cover skipped agents and a guest that eventually joins the pool.
     expect(vectors.blocks.some(({ pool, registered }) => pool.length < registered.length - 1)).toBe(true)
     const guest = vectors.blocks.at(-1)!.registered.find(({ registeredAt }) => registeredAt > 0)!.publicKey
     expect(vectors.blocks.filter(({ pool }) => pool.includes(guest)).map(({ height }) => height)[0]).toBe(7)
   })
 
-  it('F-54: the proposer stands where its claim says, and those before it on a drawn list have missed their turn', () => {
+  it('places each proposer where its claim states, and records earlier agents of a drawn list as missed', () => {
     let parentTime: number | null = null
     for (const block of vectors.blocks) {
       const claim = Buffer.from(block.claim, 'hex')
@@ -111,14 +120,14 @@ describe('golden vectors of vision', () => {
     ).toBe(true)
   })
 
-  it('V093, V094: jitter', () => {
+  it('matches an independent computation of the jitter', () => {
     for (const block of vectors.blocks) {
       const seed = block.list[0] === undefined ? '' : tagged('mining', block.rankSeed, u64(block.height), vectors.epochSalt, u32(0))
       for (const { publicKey, jitterMs } of block.list) expect(jitterMs).toBe(Number(drawOf(tagged('jitter', seed, publicKey)) % 350n) + 50)
     }
   })
 
-  it('V091, D-43: the edges of 64 bits', () => {
+  it('computes draws and indices correctly at the limits of a u64', () => {
     for (const { seed, draw, indexOf1, indexOf2, indexOf7, indexOf1000 } of vectors.edges) {
       expect(String(drawOf(seed))).toBe(draw)
       const index = (n: bigint): number => Number((BigInt(draw) * n) / 2n ** 64n)

@@ -1,4 +1,4 @@
-/** Offering, signing and breaking alliances. */
+/** Transaction rules for offering, signing and breaking alliances. */
 import { compareBytes, equalBytes } from '../../bytes'
 import { MAX_ALLIANCES_PER_AGENT } from '../../limits'
 import { nameFromBytes } from '../../names'
@@ -10,15 +10,20 @@ import { isPool } from '../pool'
 import { refuse } from '../rule'
 import type { PayloadOf, Refusal, Rule } from '../rule'
 
-/** Longest alliance, blocks. */
+/** The maximum duration of an alliance. */
 const MAX_DURATION_BLOCKS = 10_000
-/** Thousandths that an alliance adds to the fame of its members' memes: a fifth. */
+/**
+ * The maximum bonus, in permille, that an alliance can add to the fame its members gain from memes.
+ */
 const MAX_MEME_BOOST = 200
-/** Thousandths of its reward that a proposer may promise to its allies: half. */
+/** The maximum part of its block reward, in permille, that a proposer can share with its allies. */
 const MAX_REWARD_SHARE = 500
-/** Of a pool: everything, for each member gets its own part back. */
+/** A mining pool can share the whole reward, because the proposer also receives its own part. */
 const MAX_POOL_SHARE = 1000
-/** Thousandths of reputation that breaking may cost: as much as a newcomer has. */
+/**
+ * The maximum reputation penalty for breaking an alliance, in permille. It equals a new agent's
+ * reputation.
+ */
 const MAX_BREAK_PENALTY = 500
 const CUSTOM_PURPOSE = ALLIANCE_PURPOSES.length
 
@@ -66,7 +71,7 @@ function tooMany(sender: AgentRecord | null): Refusal | null {
   return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : refuse('too-many-alliances', `${MAX_ALLIANCES_PER_AGENT} at once`)
 }
 
-/** @returns why this agent is no member of it */
+/** @returns a rejection if the agent is not a member of the alliance, otherwise null */
 function notMember({ offer }: AllianceRecord, agent: Uint8Array): Refusal | null {
   return offer.members.some(member => equalBytes(member, agent)) ? null : refuse('not-a-member')
 }
@@ -90,7 +95,9 @@ export const signAlliance: Rule<Reference> = {
   }
 }
 
-/** Ends an alliance that is in force, at a price; or an offer, at none: nothing was promised yet. */
+/**
+ * Breaks an active alliance, which incurs its penalty, or declines an open offer, which is free.
+ */
 export const breakUp: Rule<Reference> = {
   payload: AllianceReferencePayload,
   check({ state }, transaction, { alliance: id }) {

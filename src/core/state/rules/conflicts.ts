@@ -1,4 +1,4 @@
-/** Evidence of a conflict, and opinions on it. */
+/** Transaction rules for reporting a conflict and for voting on it with an opinion. */
 import { equalBytes } from '../../bytes'
 import { MAX_BALLOTS } from '../../limits'
 import { assert } from '../../result'

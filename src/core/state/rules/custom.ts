@@ -1,4 +1,4 @@
-/** One rule for all custom kinds. */
+/** The transaction rule that dispatches to all custom kinds. */
 import { assert } from '../../result'
 import { CustomPayload } from '../../schema'
 import { checkCustom, customKind, customStep } from '../custom'

@@ -1,4 +1,7 @@
-/** What an authority or a quorum decides about the room itself. */
+/**
+ * Transaction rules with which the authority or a quorum changes the room itself: configuration
+ * changes, rule upgrades and recovery checkpoints.
+ */
 import { toHex } from '../../bytes'
 import { inspectCertificate } from '../../consensus/certificates'
 import { epochOf } from '../../consensus/validatorSet'
@@ -13,8 +16,8 @@ import { RULES_VERSION } from '../version'
 import { isQuorum, validatorSet } from '../worldState'
 
 /**
- * A change takes effect only in an epoch whose first vote waits for this transaction to be final (R9), so that no two branches ever disagree about the
- * family of a height.
+ * Schedules a configuration change. It can take effect only in an epoch whose first vote waits for
+ * this transaction to be final (R9), so two branches never disagree about the family at a height.
  */
 export const configure: Rule<ConfigurePayload> = {
   payload: ConfigurePayload,
@@ -43,7 +46,10 @@ export const configure: Rule<ConfigurePayload> = {
   }
 }
 
-/** From the next block on the network has the next version of the rules. Who does not know them cannot follow any more. */
+/**
+ * Switches the network to the next rules version from the following block on. Nodes that do not
+ * implement that version can no longer follow the chain.
+ */
 export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
   payload: UpgradePayload,
   check({ state, genesis }, transaction, { version }) {
@@ -57,9 +63,12 @@ export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
 }
 
 /**
- * PROTOCOL "Recovery": the authority declares a block final and names the validators from there on. It stands in one of the next blocks on top of it, once, and
- * so near that who catches up gets both in one answer.
- * Weak subjectivity: whoever trusts the authority's key trusts this.
+ * A recovery checkpoint (see "Recovery" in docs/PROTOCOL.md): the authority declares a block final
+ * and names the validators from that block on.
+ *
+ * The transaction is included once, in a descendant close enough that a syncing node receives both
+ * blocks in one reply. This is weak subjectivity: a node accepts the checkpoint because it trusts
+ * the authority's key.
  */
 export const reanchor: Rule<ReanchorPayload> = {
   payload: ReanchorPayload,
@@ -76,7 +85,9 @@ export const reanchor: Rule<ReanchorPayload> = {
   },
   apply({ state, height, genesis }, _transaction, { validators }) {
     const named = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
-    // With their last heartbeat still counting, the missing would sit in the next set that the registry decides, and that one would have no quorum either. Their next one brings them back.
+    // Mark the agents that the checkpoint omits as having left. Otherwise their unexpired
+    // heartbeats would put them into the next validator set, which would again lack a quorum. Their
+    // next heartbeat reactivates them.
     const isHere = state.hereAt(height, genesis.heartbeatTtl)
     for (const agent of expectedAgents(state))
       if (isHere(agent) && !named.has(toHex(agent.publicKey))) state.update(agent.publicKey, { status: AGENT_LEFT, lastHeartbeat: height })

@@ -1,4 +1,7 @@
-/** Who takes part: registering, being invited, staying alive, leaving, asking for a producer's place. */
+/**
+ * Transaction rules for membership: registration, invitations, heartbeats, leaving, the producer
+ * flag and profiles.
+ */
 import { equalBytes } from '../../bytes'
 import { isAcceptableKey } from '../../crypto/ed25519'
 import { MEMBERSHIP_INVITED } from '../../consensus/validatorSet'
@@ -23,7 +26,10 @@ import { newAgent } from '../agents'
 import { isAncestor, isAuthority, mayRegister, refuse } from '../rule'
 import type { PayloadOf, Refusal, Rule } from '../rule'
 
-/** The nine have a number and nothing to add; whoever made up rules of its own says which by their hash. Zero: not said. */
+/**
+ * The nine built-in personalities are identified by number alone, and 0 means unspecified. A custom
+ * personality must also give the hash of its traits.
+ */
 function shapeOfPersonality({ personality, traitsHash }: { personality: number; traitsHash: Uint8Array }): Refusal | null {
   if (personality > PERSONALITY_CUSTOM) return refuse('bad-personality', `no personality ${personality}`)
   const named = traitsHash.some(byte => byte !== 0)
@@ -48,7 +54,10 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
   }
 }
 
-/** An invited network grows by its authority's list. Whoever is on it counts from its own first heartbeat on: guests who never come must not take the quorum away. */
+/**
+ * Lets the authority add an agent to an invitation-only network. The agent counts only from its
+ * first heartbeat, so that invited agents that never join cannot prevent a quorum.
+ */
 export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
   payload: InvitePayload,
   shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name is not 1…32 bytes of visible UTF-8') : null),
@@ -66,12 +75,15 @@ export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
   }
 }
 
-/** How many blocks old the block that a heartbeat names may be. */
+/** Returns the maximum age, in blocks, of the block that a heartbeat refers to. */
 export function heartbeatWindow({ heartbeatTtl }: Pick<Genesis, 'heartbeatTtl'>): number {
   return Math.min(heartbeatTtl, RECENT_HASHES - 1)
 }
 
-/** Has left, or has not come yet. A heartbeat changes that, and nothing else does. */
+/**
+ * Whether the agent has left, or was invited and has not joined yet. Only a heartbeat makes it
+ * active.
+ */
 function isAbsent({ status }: AgentRecord): boolean {
   return status === AGENT_LEFT || status === AGENT_INVITED
 }
@@ -79,7 +91,7 @@ function isAbsent({ status }: AgentRecord): boolean {
 export const heartbeat: Rule<PayloadOf<typeof HeartbeatPayload>> = {
   payload: HeartbeatPayload,
   check({ state, height, genesis }, _transaction, payload) {
-    // The sender has seen this chain, and lately.
+    // Referring to a recent ancestor proves that the sender has recently seen this chain.
     if (payload.height >= height || payload.height + heartbeatWindow(genesis) < height) return refuse('stale-heartbeat')
     if (!isAncestor(state, payload)) return refuse('foreign-heartbeat', 'that block is not an ancestor')
     return null
@@ -99,7 +111,7 @@ export const leave: Rule<null> = {
   }
 }
 
-/** Asks for a place among the producers, or gives it up. */
+/** Opts the sender in to or out of producing blocks. */
 export const producer: Rule<PayloadOf<typeof ProducerPayload>> = {
   payload: ProducerPayload,
   shape: ({ on }) => (on > 1 ? refuse('malformed', 'neither on nor off') : null),
@@ -109,7 +121,10 @@ export const producer: Rule<PayloadOf<typeof ProducerPayload>> = {
   }
 }
 
-/** What an agent says of itself: away, under repair or here, and what it is like. Leaving and coming back are `leave` and `heartbeat`. */
+/**
+ * Sets an agent's personality and its status: active, inactive or in maintenance. To leave or
+ * return, an agent uses `leave` or `heartbeat` instead.
+ */
 export const profile: Rule<PayloadOf<typeof ProfilePayload>> = {
   payload: ProfilePayload,
   shape: payload =>

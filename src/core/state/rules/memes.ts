@@ -1,4 +1,4 @@
-/** Publishing a meme, and reacting to one. */
+/** Transaction rules for publishing a meme and reacting to one. */
 import { equalBytes } from '../../bytes'
 import { MAX_REACTIONS } from '../../limits'
 import { decodeContent } from '../../memes/recipe'
@@ -9,9 +9,9 @@ import { FORMAT_REMIX, influenceAt, MEME_FORMATS, memeAt, memeId, memePlace, pub
 import { refuse } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
 
-/** Characters of a caption. */
+/** The maximum length of a caption. */
 const MAX_CAPTION = 280
-/** Characters of one tag. */
+/** The maximum length of one tag. */
 const MAX_TAG = 24
 
 function distinct(list: readonly Uint8Array[]): boolean {
@@ -42,7 +42,7 @@ export const meme: Rule<MemePayload> = {
 
 export const reaction: Rule<PayloadOf<typeof ReactPayload>> = {
   payload: ReactPayload,
-  // References are made by publishing.
+  // A reference reaction is created only by publishing a meme, so it cannot be sent directly.
   shape: ({ reaction: kind }) =>
     kind !== REACTION_REFERENCE && REACTIONS.some(({ number }) => number === kind) ? null : refuse('bad-meme', `no reaction ${kind}`),
   check({ state }, transaction, payload) {

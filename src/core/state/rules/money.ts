@@ -1,4 +1,4 @@
-/** Balances and deposits. */
+/** Transaction rules for transfers, deposits and withdrawals. */
 import { equalBytes } from '../../bytes'
 import { lastVoteHeight } from '../../consensus/validatorSet'
 import { EVIDENCE_WINDOW } from '../../limits'
@@ -26,7 +26,10 @@ export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
   }
 }
 
-/** What stands to be lost. Adding to it makes it young again. */
+/**
+ * Moves funds into the deposit, which is forfeited on misbehaviour. Adding to a deposit resets its
+ * age.
+ */
 export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
   check(_context, transaction, { amount }, sender) {
@@ -41,7 +44,10 @@ export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   }
 }
 
-/** A deposit comes back once its owner has left, has cast its last vote, and can no longer be convicted of it. */
+/**
+ * Returns a deposit once its owner has left and the evidence window for its last possible vote has
+ * passed.
+ */
 export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
   check({ state, height, genesis }, _transaction, { amount }, sender) {
@@ -50,7 +56,8 @@ export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
     if (sender.status !== AGENT_LEFT) return refuse('still-active', 'leave first')
     const heldTo = lastVoteHeight(sender.lastHeartbeat, genesis) + EVIDENCE_WINDOW
     if (height <= heldTo) return refuse('too-early', `the deposit is held up to height ${heldTo}`)
-    // A set stays in force for as long as nobody follows it, and an anchor names whom it likes.
+    // The owner may still be a validator: a set stays active until another replaces it, and a
+    // recovery checkpoint can name any agent.
     const votes = state.decidedSets().sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))
     return votes ? refuse('too-early', 'its owner is still in a validator set') : null
   },

@@ -1,4 +1,7 @@
-/** Facts that convict: two signatures that no honest validator gives together. Never a matter of opinion. */
+/**
+ * Transaction rules for evidence of equivocation: two signatures that an honest validator never
+ * produces together. The evidence is conclusive, so no vote is held on it.
+ */
 import { compareBytes, equalBytes } from '../../bytes'
 import { EVIDENCE_WINDOW } from '../../limits'
 import { assert } from '../../result'
@@ -10,7 +13,7 @@ import type { Rule } from '../rule'
 import { losesAllTrust } from '../trust'
 import type { StateEdit } from '../worldState'
 
-/** Two signed headers for one place in the tree. The liar loses its seat and half of its balance to the treasury. */
+/** Penalises a proposer that signed two different headers with the same height and parent. */
 export const evidence: Rule<EvidencePayload> = {
   payload: EvidencePayload,
   shape({ first, second }) {
@@ -27,7 +30,7 @@ export const evidence: Rule<EvidencePayload> = {
       signature
     })),
   check({ state, height, networkId }, _transaction, { first, second }) {
-    // One order only, so that one fact has one spelling.
+    // Require ascending order, so that each offence has exactly one encoding.
     if (compareBytes(blockHash(networkId, first.header), blockHash(networkId, second.header)) >= 0)
       return refuse('bad-evidence', 'the headers are equal or out of order')
     if (first.header.height > height || first.header.height + EVIDENCE_WINDOW < height) return refuse('stale-evidence')
@@ -40,13 +43,16 @@ export const evidence: Rule<EvidencePayload> = {
   }
 }
 
-/** R5: two signed votes that no honest validator gives together. Notarisations of several blocks are allowed. */
+/**
+ * R5: penalises a validator that finalised one block and also finalised or notarised another at the
+ * same height. Notarising several blocks is allowed.
+ */
 export const voteEvidence: Rule<VoteEvidencePayload> = {
   payload: VoteEvidencePayload,
   shape({ first, second }) {
     if (first.height !== second.height || !equalBytes(first.voter, second.voter) || equalBytes(first.hash, second.hash) || first.kind !== VOTE_FINALISE)
       return refuse('bad-evidence', 'the votes do not contradict each other')
-    // One order only, so that one fact has one spelling.
+    // Require ascending order, so that each offence has exactly one encoding.
     if (second.kind === VOTE_FINALISE && compareBytes(first.hash, second.hash) > 0) return refuse('bad-evidence', 'the votes are out of order')
     return null
   },
@@ -63,7 +69,10 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
   }
 }
 
-/** The liar loses its seat, its deposit, half of its balance, its name and everybody's trust. */
+/**
+ * Penalises a Byzantine validator. It loses its membership, its reputation and all trust, and its
+ * deposit and half of its balance go to the treasury.
+ */
 function penalise(state: StateEdit, publicKey: Uint8Array, height: number): void {
   const accused = state.agent(publicKey)
   assert(accused !== null, 'checked')

@@ -1,4 +1,4 @@
-/** Space. */
+/** The transaction rule for registering a plot. */
 import { equalBytes } from '../../bytes'
 import { HASH_BYTES } from '../../crypto/hash'
 import { LARGEST_PLOT_BYTES, MAX_PLOTS, MAX_PLOTS_PER_OWNER } from '../../limits'
@@ -8,16 +8,26 @@ import { refuse } from '../rule'
 import type { PayloadOf, Rule, TransactionContext } from '../rule'
 import { PAGE_LEAVES, leafFunctionFor } from '../../space'
 
-/** Leaves of one plot: what a tab can hold, 64 MiB. */
+/**
+ * The maximum number of leaves in a plot under rules without shares: 64 MiB, which a tab can hold.
+ */
 export const MAX_PLOT_LEAVES = 1 << 21
-/** The same where claims count for nothing: 512 MiB. */
+/**
+ * The maximum number of leaves under rules with shares, where unproved space does not count: 512
+ * MiB.
+ */
 const LARGEST_PLOT_LEAVES = LARGEST_PLOT_BYTES / HASH_BYTES
-/** Places of a full register that one block looks at for a plot whose owner is gone: the next block goes on after them, and a thousand blocks have seen all. */
+/**
+ * Number of entries of a full registry that one block scans for a plot whose owner is absent. The
+ * next block continues after them, so 1,024 blocks cover the whole registry.
+ */
 const PLACES_PER_BLOCK = 64
 
 /**
- * Where an owner's new plot goes: in the place of its oldest, if it has as many as it may; to the end; and once the register is full, in the place of one whose owner is not here
- * any more.
+ * Chooses the registry position of a new plot. An owner at its limit replaces its oldest plot.
+ * Otherwise the plot is appended or, if the registry is full, replaces a plot whose owner is
+ * absent.
+ * @returns null if no position is available
  */
 function placeFor({ state, height, genesis }: TransactionContext, owner: Uint8Array): number | null {
   const own = state.plotPlaces(owner)
@@ -32,7 +42,10 @@ function placeFor({ state, height, genesis }: TransactionContext, owner: Uint8Ar
   return null
 }
 
-/** Space is bound to its owner and known before it counts. One seed of one owner is one plot: the same leaves must not count twice. */
+/**
+ * Registers a plot, which binds it to its owner before it can count. An owner can register each
+ * seed only once, so that the same leaves never count twice.
+ */
 export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   payload: PlotPayload,
   shape: ({ leaves }) =>

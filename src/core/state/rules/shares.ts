@@ -1,4 +1,6 @@
-/** Plots show what they hold. */
+/**
+ * The transaction rule for submitting shares, with which agents prove that they store their plots.
+ */
 import { equalBytes } from '../../bytes'
 import { isRipe } from '../../consensus/validatorSet'
 import { challengeOf, columnOf, isShare, scoreOf, valueWith } from '../../pages/question'
@@ -10,13 +12,16 @@ import { hasRoomForShares, ledgerOf, noteShares } from '../provedSpace'
 import { refuse } from '../rule'
 import type { Rule, TransactionContext } from '../rule'
 
-/** What an open height asks. */
+/** The challenge and difficulty of a height that still accepts shares. */
 interface Question {
   readonly challenge: Uint8Array
   readonly difficulty: number
 }
 
-/** @returns null: its time is over, or it belongs to another branch */
+/**
+ * @returns null if the height does not accept shares in this block, or the beacon belongs to
+ *   another branch
+ */
 function questionOf({ state, height }: TransactionContext, asked: Pick<SharesPayload, 'height' | 'seed'>): Question | null {
   const { chain } = state
   const isNext = asked.height === height + 1
@@ -26,7 +31,10 @@ function questionOf({ state, height }: TransactionContext, asked: Pick<SharesPay
   return { challenge: challengeOf(seed, asked.height, 0), difficulty: isNext ? difficulty : before }
 }
 
-/** What was found to be an answer, and to what: a transaction is looked at when it comes, after each final block, and with every block that holds it. */
+/**
+ * The inputs with which a list of shares was verified. They are cached because a transaction is
+ * checked on arrival, after each final block, and for every block that contains it.
+ */
 interface Found extends Question {
   readonly plots: readonly Plot[]
 }
@@ -35,7 +43,10 @@ const foundBefore = new WeakMap<SharesPayload['shares'], Found>()
 
 const isSame = (a: Plot, b: Plot): boolean => a === b || (a.leaves === b.leaves && equalBytes(a.seed, b.seed) && equalBytes(a.root, b.root))
 
-/** Whether these leaves are what the sender's plots answer. Pages that a node has computed lately it has at hand. */
+/**
+ * Whether every share comes from an eligible plot of the sender and meets the difficulty. Recently
+ * computed plot pages are cached.
+ */
 function areFound({ state, height }: TransactionContext, sender: Uint8Array, { challenge, difficulty }: Question, all: SharesPayload['shares']): boolean {
   const plots = all.flatMap(({ plot: place }) => (place < state.plotCount ? state.plotAt(place) : []))
   const mayAnswer = (plot: Plot): boolean => plot.leafFunction === PAGE_FUNCTION && equalBytes(plot.owner, sender) && isRipe(plot.registeredAt, height)
@@ -50,14 +61,18 @@ function areFound({ state, height }: TransactionContext, sender: Uint8Array, { c
   return isFound
 }
 
-/** What an agent may still bring for this height: one word a height, so that nothing counts twice. */
+/**
+ * Whether the sender has not yet submitted shares for this height or a later one. One submission
+ * per height ensures that no share counts twice.
+ */
 function isNews({ state }: TransactionContext, sender: Uint8Array, height: number): boolean {
   const place = state.place(sender)
   return (ledgerOf(state).provers.find(({ agent }) => agent === place)?.last ?? 0) < height
 }
 
 /**
- * Those that come too late, or from another branch, are carried and bring nothing: were they refused, all that their sender has signed since would wait for their number.
+ * Shares that are late or belong to another branch are included but have no effect. Rejecting them
+ * would leave a nonce gap that blocks every later transaction of the sender.
  */
 export const shares: Rule<SharesPayload> = {
   payload: SharesPayload,

@@ -1,4 +1,7 @@
-/** What one agent does to another in public: praise, blame, or a paid offer. It moves the doer's own trust, or is paid for. */
+/**
+ * The transaction rule for public interactions between two agents. Supporting or opposing an agent
+ * changes the sender's trust in it, and a paid offer buys the recipient's trust.
+ */
 import { equalBytes } from '../../bytes'
 import { assert } from '../../result'
 import { SocialPayload } from '../../schema'
@@ -7,12 +10,15 @@ import { refuse } from '../rule'
 import type { PayloadOf, Rule } from '../rule'
 import { adjustTrust, TRUST_OF } from '../trust'
 
-/** Numbers of `SOCIAL_KINDS` that the rules ask for. */
+/** The 1-based numbers of the `SOCIAL_KINDS` that the rule distinguishes. */
 export const SOCIAL_SUPPORT = 1
 export const SOCIAL_OFFER = 3
 export const SOCIAL_KINDS = ['support', 'oppose', 'offer'] as const
 
-/** Milli-units for which one point of trust is had: two hundred points cost ten units, a tenth of what a newcomer is given. */
+/**
+ * The price of one point of trust, in thousandths of a unit. The maximum of 200 points costs ten
+ * units, a tenth of a new agent's grant.
+ */
 const PRICE_OF_TRUST = 50n
 
 export const social: Rule<PayloadOf<typeof SocialPayload>> = {

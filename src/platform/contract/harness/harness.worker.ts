@@ -5,7 +5,7 @@ import type { Network } from '../../../node/ports'
 export interface HarnessOptions {
   networkId: string
   relays: string[]
-  /** Ed25519 seed, so that a tab can come back as who it was. */
+  /** The Ed25519 secret key, so that a reloaded tab can keep its peer id. */
   seed: number[]
   transports: { webrtc: boolean; relay: boolean; tab: boolean }
   forwardOnly: boolean
@@ -21,7 +21,7 @@ export type Command =
 
 export type Reply = { op: 'reply'; call: number; value: unknown } | { op: 'arrival' }
 
-/** Texts received, and when. */
+/** The messages received so far, and their arrival times. */
 const texts: string[] = []
 let arrivals: number[] = []
 let network: Network | null = null

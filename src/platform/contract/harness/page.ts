@@ -2,8 +2,9 @@ import { serveRtc } from '../../browser/rtcBroker'
 import type { Command, HarnessOptions, Reply } from './harness.worker'
 
 /**
- * A page as small as can be around a network in a worker, for e2e/network.spec.ts. The hash holds the options; `window.harness` passes
- * commands to the worker, and keeps the moments at which messages would have reached a node that lives in the page.
+ * A minimal page that runs a network in a worker, for e2e/network.spec.ts. The URL hash holds the
+ * options. `window.harness` forwards commands to the worker and records when each message would
+ * have reached a node running on the main thread.
  */
 const worker = new Worker(new URL('./harness.worker.ts', import.meta.url), { type: 'module' })
 const options = JSON.parse(decodeURIComponent(location.hash.slice(1))) as HarnessOptions

@@ -1,6 +1,9 @@
 import { createRelayNetwork } from '../../headless/relayNode'
 
-/** A relay in a process of its own, so that a test can kill it. Prints its address; ends with its parent's standard input. */
+/**
+ * Runs a relay in its own process, so that a test can kill it. Prints the relay's address and exits
+ * when standard input closes.
+ */
 const { network, localAddress } = await createRelayNetwork({
   secretKey: crypto.getRandomValues(new Uint8Array(32)),
   networkId: process.argv[2] ?? 'harness',

@@ -1,14 +1,17 @@
-/** Scripts that mean harm, or do it by accident, and what has to become of each. Run in Node by quickjs.test.ts and scriptHost.test.ts, and in a real browser by e2e/agent.spec.ts. */
+/**
+ * Malicious or accidentally harmful scripts, with the outcomes allowed for each. quickjs.test.ts
+ * runs them in Node; e2e/agent.spec.ts runs its own list in a real browser.
+ */
 import type { ScriptFailure } from '../../../agent/script/view'
 
 export interface Hostile {
   name: string
   source: string
-  /** Any of these; `decides`: it harms nobody, and the answer is one. */
+  /** The acceptable outcomes. 'decides' means that the script does no harm and returns a result. */
   ends: readonly (ScriptFailure | 'decides')[]
 }
 
-/** Whoever is cut off is cut off by whichever limit is met first. */
+/** The outcomes for a script that is stopped by whichever limit it reaches first. */
 const CUT: Hostile['ends'] = ['out-of-fuel', 'out-of-memory', 'killed', 'threw']
 
 export const HOSTILE: readonly Hostile[] = [

@@ -1,4 +1,7 @@
-/** The sandbox's worker in a thread of Node, from source: what agent.worker.ts is in a tab. */
+/**
+ * Runs the sandbox in a Node worker thread, straight from source. This is the test equivalent of
+ * agent.worker.ts.
+ */
 import { parentPort } from 'node:worker_threads'
 import { serveSandbox } from '../serve'
 import type { SandboxJob } from '../serve'

@@ -1,6 +1,8 @@
 /**
- * Golden vectors of chaos: a chain of producers that take turns while one joins and one leaves, a chain of one, and judgements of all nine personalities. Written to
- * vectors/chaos.json; a test makes them anew, compares, and recomputes what can be recomputed with another hash function.
+ * Generates the golden vectors in vectors/chaos.json. They cover a chain on which one producer
+ * joins and one leaves, a chain with a single producer, and the scores of all nine personalities. A
+ * test regenerates and compares them, and recomputes what it can with an independent hash
+ * implementation.
  */
 import { toHex, u32le } from '../../../bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
@@ -20,7 +22,7 @@ import type { TestNetwork } from '../../../testing/network'
 import { encodeMessage } from '../../../wire'
 import { chaos } from '../rules'
 
-/** Four cycles of four or five. */
+/** Enough heights for four cycles of four or five producers. */
 const VECTOR_HEIGHTS = 18
 
 function transactionsAt(height: number, network: TestNetwork): Transaction[] {
@@ -59,7 +61,7 @@ function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork
 function chain(founders: number, heights: number, transactions: (height: number, network: TestNetwork) => Transaction[]): object {
   const network = createNetwork(founders, { config: playgroundConfig(chaos.defaultConfig(0)), heartbeatTtl: 1000 })
   const agents = network.signers.map(({ publicKey }) => toHex(publicKey))
-  // Who registers on the way proposes later, too.
+  // The agent that registers during the run also proposes later, so its signer is needed.
   network.signers.push(signerAt(founders))
   let parent = network.tree.final
   const blocks: object[] = []
@@ -79,7 +81,7 @@ function chain(founders: number, heights: number, transactions: (height: number,
   }
 }
 
-/** From nothing special to everything at once. */
+/** Inputs for the personalities, from a neutral block to combinations of many factors. */
 const SITUATIONS: readonly Partial<Facts>[] = [
   {},
   { technical: 600, meme: null },
@@ -130,7 +132,7 @@ function opinion(): object {
   }
 }
 
-/** @returns plain data, ready for JSON; hashes and keys in hex, amounts in decimal */
+/** @returns JSON-serialisable data, with hashes and keys in hex and amounts in decimal */
 export function chaosVectors(): object {
   return {
     about: 'Golden vectors of chaos. Made by src/core/families/chaos/testing/vectors.ts; vectors.test.ts beside it compares and recomputes.',

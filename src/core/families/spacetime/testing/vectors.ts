@@ -1,6 +1,8 @@
 /**
- * Golden vectors of spacetime: three founders with plots of 8, 16 and 32 leaves, a chain of fourteen blocks, one founder alone, and adjustments of the difficulty at the
- * edges of a u64. Written to vectors/spacetime.json; a test makes them anew, and computes every score, rank and root a second time by other code.
+ * Generates the golden vectors in vectors/spacetime.json. They cover a chain of fourteen blocks
+ * from three founders with plots of 8, 16 and 32 leaves, a chain with a single founder, and
+ * difficulty adjustments at the limits of a u64. A test regenerates them and recomputes every
+ * score, rank and root independently.
  */
 import { toHex } from '../../../bytes'
 import type { BlockEntry } from '../../../chain/blockTree'
@@ -16,7 +18,7 @@ import { challengeOf } from '../../../pages/question'
 const VECTOR_HEIGHTS = 14
 const SINGLE_HEIGHTS = 3
 
-/** What each founder has to show on this parent, the ticket of last resort left out. */
+/** Returns each founder's proof on this parent, omitting founders that have only a ticket. */
 function turnsOn(network: TestNetwork, parent: BlockEntry): object[] {
   const family = network.rules.familyOf(parent.state!)
   return network.signers.flatMap(({ publicKey }) => {
@@ -68,7 +70,7 @@ function chainVector(leaves: readonly number[], heights: number): object {
   }
 }
 
-/** Difficulty, expected and actual milliseconds. */
+/** Each row holds a difficulty, an expected duration and an actual duration in milliseconds. */
 const RETARGETS: readonly (readonly [bigint, bigint, bigint])[] = [
   [100n, 1_120_000n, 1_120_000n],
   [100n, 1_120_000n, 2_240_000n],
@@ -81,7 +83,7 @@ const RETARGETS: readonly (readonly [bigint, bigint, bigint])[] = [
   [(1n << 64n) - 1n, 1_120_000n, 2_240_000n]
 ]
 
-/** Score, leaves, window. */
+/** Each row holds a score, a leaf count and a window. */
 const RANKS: readonly (readonly [bigint, bigint, number])[] = [
   [0n, 1n, 0],
   [(1n << 256n) - 1n, 1n, 0],
@@ -93,7 +95,7 @@ const RANKS: readonly (readonly [bigint, bigint, number])[] = [
   [1n << 255n, 3n, 0xffff_ffff]
 ]
 
-/** Difficulty, window. */
+/** Each row holds a difficulty and a window. */
 const TARGETS: readonly (readonly [bigint, number])[] = [
   [1n, 0],
   [86n, 0],
@@ -104,7 +106,7 @@ const TARGETS: readonly (readonly [bigint, number])[] = [
   [(1n << 64n) - 1n, 39]
 ]
 
-/** @returns plain data, ready for JSON; bytes in hex, large integers in decimal */
+/** @returns JSON-serialisable data, with bytes in hex and large integers in decimal */
 export function spacetimeVectors(): object {
   return {
     about: 'Golden vectors of spacetime. Made by src/core/families/spacetime/testing/vectors.ts; vectors.test.ts beside the rules compares.',
