@@ -32,7 +32,7 @@ const SCHEMA = '^src/core/schema[.]ts$'
 /**
  * The core definitions (limits, names and personalities) that validate an agent's configuration.
  */
-const RULES_OF_CONFIG = '^src/core/(limits|result|names|bytes|taste/personalities)[.]ts$'
+const AGENT_CONFIG_RULES = '^src/core/(limits|result|names|bytes|taste/personalities)[.]ts$'
 /** The data that an agent script receives, and the script's memory limit. */
 const SCRIPT_VIEW = '^src/agent/script/view[.]ts$'
 /** The interpreter that runs user scripts. */
@@ -83,48 +83,48 @@ const layer = (name, comment, from, { to, types = [], node = false }) => {
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layer('core', 'Core imports core and the hashing, signature and codec libraries.', { path: '^src/core/' }, { to: ['^src/core/', ...CORE_LIBRARIES] }),
+    ...layer('core', 'Core may import only core and the hashing, signature and codec libraries.', { path: '^src/core/' }, { to: ['^src/core/', ...CORE_LIBRARIES] }),
     {
-      name: 'families-apart',
+      name: 'no-cross-family-import',
       severity: 'error',
-      comment: 'A family imports shared rules of core, never another family.',
+      comment: 'A family may import the shared core rules, but not another family.',
       from: { path: '^src/core/families/([^/]+)/' },
       to: { path: '^src/core/families/([^/]+)/', pathNot: '^src/core/families/$1/' }
     },
     {
-      name: 'core-knows-no-family',
+      name: 'no-family-import-in-core',
       severity: 'error',
-      comment: 'The shared rules ask the family interface; which families exist is known to src/core/families/*.ts alone.',
+      comment: 'Shared rules must use the family interface. Only src/core/families/*.ts may import a specific family.',
       from: { path: '^src/core/', pathNot: ['^src/core/families/', '^src/core/testing/', TESTS] },
       to: { path: '^src/core/families/[^/]+/', dependencyTypesNot: ['type-only'] }
     },
     ...layer(
       'agent',
-      'An agent sees core types and views, and returns intents in the words of the bridge. Its configuration is a TOML file.',
+      'An agent may import only core and bridge types, the schemas, and what it needs to parse and validate its TOML configuration.',
       { path: '^src/agent/' },
-      { to: ['^src/agent/', SCHEMA, RULES_OF_CONFIG, ...npm('smol-toml/')], types: ['^src/core/', ...BRIDGE_TYPES] }
+      { to: ['^src/agent/', SCHEMA, AGENT_CONFIG_RULES, ...npm('smol-toml/')], types: ['^src/core/', ...BRIDGE_TYPES] }
     ),
     ...layer(
       'node',
-      'The node imports core and agent; what it shows to a page it shapes as the types of the bridge say.',
+      'The node may import only core, agent and the bridge types that describe its views.',
       { path: '^src/node/' },
       { to: ['^src/node/', '^src/core/', '^src/agent/'], types: BRIDGE_TYPES }
     ),
     ...layer(
       'store',
-      'What a store does is the same on every disk, so it knows the ports and the rules of bytes and votes, and nothing else of the node.',
+      'Store logic is shared by all backends, so it may import only the ports, the byte helpers and the vote guard.',
       { path: STORE },
       { to: [STORE, PORTS, '^src/core/(bytes|consensus/voteGuard)[.]ts$'] }
     ),
     ...layer(
       'sim',
-      'The simulator drives core, agent and node; a page sees it in the types of the bridge.',
+      'The simulator may import only core, agent, node, the lab definitions and bridge types.',
       { path: '^src/sim/', pathNot: [SIM_DRIVERS] },
       { to: ['^src/sim/', '^src/core/', '^src/agent/', '^src/node/', LAB], types: BRIDGE_TYPES }
     ),
     ...layer(
       'sim-drivers',
-      'The command line of the simulator is an entry point: it adds Node, and hands the fast signature check of Node and the sandbox for scripts to what it drives.',
+      'The simulator CLI may also import Node.js modules, the native signature verifier and the script sandbox.',
       { path: SIM_DRIVERS },
       {
         to: [
@@ -142,7 +142,7 @@ module.exports = {
     ),
     ...layer(
       'platform-browser',
-      'Browser adapters import the ports, the steps of a store, core types, libp2p and idb.',
+      'Browser adapters may import only the ports, store logic, core types, libp2p, idb and the script interpreter.',
       { path: '^src/platform/', pathNot: [HEADLESS, '^src/platform/contract/', '/testing/'] },
       {
         to: ['^src/platform/(?!headless/|contract/)', PORTS, STORE, SCRIPT_VIEW, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...SANDBOX_LIBRARIES, ...npm('idb/')],
@@ -151,13 +151,13 @@ module.exports = {
     ),
     ...layer(
       'tab',
-      'The node of a tab puts a node on the browser: both sides of the ports meet here, as on the server in headless/.',
+      'src/tab connects a node to the browser adapters. It may not import the page, the simulator or server code.',
       { path: '^src/tab/' },
       { to: ['^src/tab/', '^src/node/', '^src/core/', '^src/agent/', '^src/bridge/', '^src/platform/(?!headless/|contract/)', ...npm('comlink/')] }
     ),
     ...layer(
       'platform-headless',
-      'Headless adapters import the ports, the steps of a store, core types, libp2p, the embedded database, and Node itself.',
+      'Server adapters may import only the ports, store logic, core types, libp2p, the embedded database and Node.js modules.',
       { path: HEADLESS },
       {
         to: ['^src/platform/(?!browser/|contract/)', PORTS, STORE, ...CORE_FOR_ADAPTERS, ...P2P_LIBRARIES, ...npm('classic-level/', 'prom-client/', 'ws/')],
@@ -167,13 +167,13 @@ module.exports = {
     ),
     ...layer(
       'bridge',
-      'The bridge imports types of core, agent and node, and Comlink.',
+      'The bridge may import only Comlink and the types of core, agent and node.',
       { path: '^src/bridge/' },
       { to: ['^src/bridge/', ...npm('comlink/')], types: ['^src/core/', '^src/agent/', '^src/node/'] }
     ),
     ...layer(
       'app',
-      'The page imports the bridge, the schema of an agent (its form), and core types; one file wires the rtc bridge.',
+      'The page may import only the bridge, the agent configuration schema, core types and its UI libraries. A single file connects the WebRTC bridge.',
       { path: '^src/app/', pathNot: [RTC_WIRE] },
       {
         to: [
@@ -188,11 +188,11 @@ module.exports = {
         types: ['^src/core/']
       }
     ),
-    ...layer('app-rtc-wire', 'The one file that wires the rtc bridge.', { path: RTC_WIRE }, { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }),
+    ...layer('app-rtc-wire', 'The file that connects the WebRTC bridge may import only the page, the bridge and browser adapters.', { path: RTC_WIRE }, { to: ['^src/app/', '^src/bridge/', '^src/platform/browser/'] }),
     {
-      name: 'secrets-stay-in-the-library',
+      name: 'secret-keys-use-library-curve',
       severity: 'error',
-      comment: 'Code that computes with secret keys must not reach our own curve arithmetic.',
+      comment: 'Code that uses secret keys must not depend on our own curve arithmetic, even indirectly.',
       from: { path: '^src/core/crypto/secretKey[.]ts$' },
       to: { path: ['^src/core/wasm/', '^src/core/crypto/(field|points)[.]ts$'], reachable: true }
     },
@@ -207,59 +207,59 @@ module.exports = {
       to: { path: INSECURE_SIGNER, reachable: true }
     },
     {
-      name: 'nobody-imports-the-page',
+      name: 'no-import-of-app',
       severity: 'error',
-      comment: 'Workers, server and libraries know nothing of the page.',
+      comment: 'Workers, the server and libraries must not import the page.',
       from: { pathNot: '^src/app/' },
       to: { path: '^src/app/' }
     },
     {
-      name: 'entry-points-are-ends',
+      name: 'no-import-of-entry-points',
       severity: 'error',
-      comment: 'Workers and the server wire everything; nothing imports them.',
+      comment: 'Workers and the server are entry points, so other code must not import them.',
       from: { path: '^(src|e2e|bench)/' },
       to: { path: '^(workers|headless)/', dependencyTypesNot: ['type-only'] }
     },
     {
-      name: 'workers-have-no-server',
+      name: 'no-server-code-in-browser',
       severity: 'error',
-      comment: 'What runs in a tab cannot import what needs Node.',
+      comment: 'Code that runs in a browser tab must not import code that needs Node.js.',
       from: { path: '^(workers|src/tab|src/app|src/bridge|src/platform/browser)/' },
       to: { path: [HEADLESS, '^headless/'] }
     },
     {
-      name: 'e2e-sees-the-product-only',
+      name: 'no-source-import-in-e2e',
       severity: 'error',
-      comment: 'End-to-end tests know what a user can see, never the code.',
+      comment: 'End-to-end tests use the product as a user does, so they must not import its source.',
       from: { path: '^e2e/' },
       to: { path: '^(src|workers|headless|bench)/' }
     },
     {
       name: 'no-cycles',
       severity: 'error',
-      comment: 'A cycle means that two files have one subject.',
+      comment: 'These files import each other. Merge them, or extract what they share.',
       from: {},
       to: { circular: true }
     },
     {
       name: 'no-orphans',
       severity: 'error',
-      comment: 'Nothing imports this file and it imports nothing: dead, or an entry point that belongs in the list.',
+      comment: 'This file has no imports and no importers. Delete it, or list it as an entry point in this rule.',
       from: { orphan: true, pathNot: [TESTS, '[.]d[.]ts$', '^scripts/[^/]+[.](mjs|ts)$', '^[^/]+$'] },
       to: {}
     },
     {
       name: 'no-import-of-tests',
       severity: 'error',
-      comment: 'What two tests share is a helper with a name of its own.',
+      comment: 'Test files must not be imported. Move the shared code into a helper file.',
       from: {},
       to: { path: '[.](test|spec)[.]ts$' }
     },
-    { name: 'resolvable', severity: 'error', comment: 'The import leads nowhere.', from: {}, to: { couldNotResolve: true } },
+    { name: 'resolvable', severity: 'error', comment: 'This import cannot be resolved.', from: {}, to: { couldNotResolve: true } },
     {
       name: 'declared',
       severity: 'error',
-      comment: 'A package must stand in package.json, or it vanishes with the next update of another.',
+      comment: 'Add this package to package.json. A transitive dependency can disappear with any update.',
       from: {},
       to: { dependencyTypes: ['unknown', 'undetermined', 'npm-no-pkg', 'npm-unknown'] }
     }

@@ -23,8 +23,8 @@ const inDist = files => files.map(file => join('dist', file))
 const FIRST_PEER = '540 kB'
 
 export default [
-  { name: 'JavaScript to a usable first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
-  { name: 'through the first remote peer, wasm included', path: inDist(firstPeer), limit: FIRST_PEER, gzip: true },
+  { name: 'JavaScript for the first screen', path: inDist(firstScreen), limit: '90 kB', gzip: true },
+  { name: 'everything needed to reach the first remote peer, including wasm', path: inDist(firstPeer), limit: FIRST_PEER, gzip: true },
   ...screens.map(({ name, files }) => ({ name: `lazy screen ${name}`, path: inDist(files), limit: EDITOR.test(name) ? '170 kB' : '75 kB', gzip: true })),
-  { name: 'sandbox for scripts, wasm included', path: inDist(sandbox), limit: '280 kB', gzip: true }
+  { name: 'script sandbox, including wasm', path: inDist(sandbox), limit: '280 kB', gzip: true }
 ]

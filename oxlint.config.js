@@ -98,8 +98,8 @@ const typed = errors(
 )
 
 /** Svelte modules that must not be imported. */
-const SVELTE = { regex: '^svelte/(internal|store)', message: 'The insides of Svelte, and its stores from before runes.' }
-const INSPECT = { name: '$inspect', message: 'For a look while you work, not to stay.' }
+const SVELTE = { regex: '^svelte/(internal|store)', message: 'Do not import Svelte internals or stores. Use runes instead.' }
+const INSPECT = { name: '$inspect', message: '$inspect is for debugging. Remove it before you commit.' }
 
 export default {
   plugins: ['typescript'],
@@ -148,15 +148,15 @@ export default {
         'eslint/no-restricted-globals': [
           'error',
           INSPECT,
-          ...impureGlobals.map(name => ({ name, message: 'Pure code: take it as an input or ask for it as an effect.' }))
+          ...impureGlobals.map(name => ({ name, message: 'Pure code must not use this global. Take the value as an input, or request it with an effect.' }))
         ],
         'eslint/no-restricted-properties': [
           'error',
-          { object: 'Math', property: 'random', message: 'Pure code: draw from the seeded generator.' },
-          ...unportableMath.map(property => ({ object: 'Math', property, message: 'Not the same bits in every engine: use integers.' })),
-          ...localeMethods.map(property => ({ property, message: 'Depends on the locale of the machine: compare bytes or code units.' }))
+          { object: 'Math', property: 'random', message: 'Pure code must use the seeded random number generator.' },
+          ...unportableMath.map(property => ({ object: 'Math', property, message: 'The result can differ between JavaScript engines. Use integer arithmetic.' })),
+          ...localeMethods.map(property => ({ property, message: 'The result depends on the system locale. Compare bytes or code units instead.' }))
         ],
-        'eslint/no-restricted-imports': ['error', { patterns: [SVELTE, { regex: '^node:', message: 'Pure code has no Node.' }] }]
+        'eslint/no-restricted-imports': ['error', { patterns: [SVELTE, { regex: '^node:', message: 'Pure code must not import Node.js modules.' }] }]
       }
     },
     {

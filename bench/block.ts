@@ -62,7 +62,7 @@ function sample(amount: bigint): Sample {
       return compose.transfer(networkId, signers[i % MEMBERS]!, Math.floor(i / MEMBERS), to, amount, 1n)
     })
     const block = makeBlock(network, parent, { transactions, rank: which })
-    if (block.transactions?.length !== TRANSFERS) throw new Error('the block does not hold all transfers')
+    if (block.transactions?.length !== TRANSFERS) throw new Error('the sample block does not contain all transfers')
     return block
   })
   const checks = blocks.flatMap(({ transactions }) =>
@@ -88,10 +88,10 @@ function importer({ network, parent }: Sample, store: NodeStore, verifier: Async
     const opened = ingress.openReply('bodiesRequest', bytes)
     if (isRefusal(opened)) throw new Error(opened.code)
     const admitted = ingress.admit(opened, await verifier.verifyAll(opened.checks))
-    if (isRefusal(admitted) || admitted.kind !== 'bodiesReply') throw new Error('the block is refused')
+    if (isRefusal(admitted) || admitted.kind !== 'bodiesReply') throw new Error('ingress rejected the sample block')
     const { header, signature, transactions } = admitted.value.blocks[0]!
     const added = tree.add(blockHash(networkId, header), header, signature, transactions, header.timestamp)
-    if (!added.ok || tree.stateOf(added.value) === null) throw new Error('the block is invalid')
+    if (!added.ok || tree.stateOf(added.value) === null) throw new Error('the sample block is invalid')
     await store.commit({ ...EMPTY_BATCH, blocks: [storedBlock(added.value)] })
   }
 }
@@ -128,7 +128,7 @@ export async function block(): Promise<Report> {
         for (const bytes of given.replies) await take(bytes)
       }
       const bare = (): void => {
-        for (const check of given.checks) if (!fast.verify(check)) throw new Error('a transfer is not signed')
+        for (const check of given.checks) if (!fast.verify(check)) throw new Error('a transfer has an invalid signature')
       }
       const cold = (): Promise<void> => oneByOne(new VerificationCache())
       const warm = (): Promise<void> => oneByOne(known)
@@ -146,13 +146,13 @@ export async function block(): Promise<Report> {
   const [bareMs, coldMs, pipelinedMs, warmMs] = measured.map(ms => ms / BLOCKS) as [number, number, number, number]
   const row = (what: string, ms: number): Row => ({ what, absolute: duration(ms), ratio: times(bareMs / ms) })
   return {
-    title: `A block of ${TRANSFERS} transfers, from bytes to the disk`,
-    ratioOf: 'of the pace of bare verification',
+    title: `Importing a block of ${TRANSFERS} transfers, from bytes to storage`,
+    ratioOf: 'speed vs verification only',
     rows: [
-      row(`its ${TRANSFERS} signatures and nothing else`, bareMs),
-      row('cold, one thread', coldMs),
-      row('cold, signatures on a second thread', pipelinedMs),
-      row('warm: all signatures known from the mempool', warmMs)
+      row(`verifying its ${TRANSFERS} signatures only`, bareMs),
+      row('cold cache, one thread', coldMs),
+      row('cold cache, signatures on a second thread', pipelinedMs),
+      row('warm cache: all signatures known from the mempool', warmMs)
     ]
   }
 }

@@ -21,7 +21,7 @@ import type { Report } from './report'
 const ORIGIN = 'https://card.test/'
 
 async function codeOfWorker(): Promise<string> {
-  const entry = fileURLToPath(new URL('card.worker.ts', import.meta.url))
+  const entry = fileURLToPath(new URL('./card.worker.ts', import.meta.url))
   const built = (await build({
     configFile: false,
     logLevel: 'error',
@@ -47,18 +47,18 @@ export async function card(): Promise<Report> {
       () => new Promise<CardFigures | string>(done => new Worker('/card.js').addEventListener('message', ({ data }) => done(data as CardFigures | string)))
     )
     if (typeof figures === 'string') throw new Error(figures)
-    if (!figures.same) throw new Error('The card finds something else than the processor.')
+    if (!figures.same) throw new Error('The GPU and the CPU found different best leaves.')
     const { reading, processor, handing, card: working } = figures
     return {
-      title: 'A graphics card for 1 MiB of leaves',
-      ratioOf: 'against the processor',
+      title: 'Scanning 1 MiB of leaves on a GPU',
+      ratioOf: 'vs the CPU',
       rows: [
-        { what: 'reading them from the private files', absolute: duration(reading), ratio: '' },
-        { what: 'scoring them on the processor', absolute: duration(processor), ratio: '' },
-        { what: 'to the card and back', absolute: duration(handing), ratio: `${times(processor / handing)} as fast` },
-        { what: 'scoring them on Chromium’s software device', absolute: duration(working), ratio: `${times(processor / working)} as fast` },
+        { what: 'reading from the origin private file system', absolute: duration(reading), ratio: '' },
+        { what: 'scoring on the CPU', absolute: duration(processor), ratio: '' },
+        { what: 'copying to the GPU and back', absolute: duration(handing), ratio: `${times(processor / handing)} as fast` },
+        { what: 'scoring on Chromium’s software device', absolute: duration(working), ratio: `${times(processor / working)} as fast` },
         {
-          what: 'an answer, if a card took no time',
+          what: 'a full scan, if GPU compute took no time',
           absolute: duration(reading + handing),
           ratio: `${times((reading + processor) / (reading + handing))} as fast`
         }

@@ -31,7 +31,7 @@ export interface CardFigures {
 
 async function deviceOf(): Promise<GPUDevice> {
   const device = await (await navigator.gpu.requestAdapter())?.requestDevice()
-  if (device === undefined) throw new Error('There is no WebGPU.')
+  if (device === undefined) throw new Error('WebGPU is not available.')
   return device
 }
 
@@ -50,7 +50,7 @@ async function handOver(device: GPUDevice, leaves: Uint8Array<ArrayBuffer>): Pro
 
 async function measure(): Promise<CardFigures> {
   const look = await gpuLooker()
-  if (look === null) throw new Error('There is no WebGPU.')
+  if (look === null) throw new Error('WebGPU is not available.')
   const device = await deviceOf()
   const file = await (await navigator.storage.getDirectory()).getFileHandle('leaves', { create: true })
   const disk = await (file as unknown as { createSyncAccessHandle(): Promise<AccessHandle> }).createSyncAccessHandle()

@@ -29,7 +29,7 @@ import { processesOf, threadTimes } from './threads'
 const SIZES = (process.env['QUORUMBLE_CLASS'] ?? '6,8,16').split(',').map(Number)
 /** The product's targets, counted from opening the address. */
 const AIMS = { wall: 3_000, turn: 10_000, vote: 20_000 } as const
-const WORDS = { wall: 'on the wall', turn: 'may make the next block', vote: 'votes' } as const
+const WORDS = { wall: 'shown on the projector', turn: 'may propose a block', vote: 'votes' } as const
 const WALL_CORES = 0.25
 const WALL_STUDENTS = 30
 /** A class that is still incomplete after this time is reported with partial results. */
@@ -122,9 +122,9 @@ async function classOf(size: number): Promise<Row[]> {
     await watched
     const rows = MOMENTS.map((moment): Row => {
       const all = students.flatMap(({ reached }) => reached[moment] ?? [])
-      const missing = all.length === size ? '' : `, ${size - all.length} not in ${LIMIT_MS / 1000} s`
+      const missing = all.length === size ? '' : `, ${size - all.length} timed out after ${LIMIT_MS / 1000} s`
       return {
-        what: `${size} tabs: ${WORDS[moment]}, half of them, the last${missing}`,
+        what: `${size} tabs: ${WORDS[moment]} (median, slowest)${missing}`,
         absolute: `${duration(median(all))}, ${duration(Math.max(...all))}`,
         ratio: times(median(all) / AIMS[moment])
       }
@@ -133,8 +133,8 @@ async function classOf(size: number): Promise<Row[]> {
     const bytes = await memory(browser)
     return [
       ...rows,
-      { what: '  a tab that nobody looks at, cores', absolute: figure(used / size), ratio: '' },
-      { what: '  its memory', absolute: `${figure(bytes / size / 2 ** 20)} MiB`, ratio: '' }
+      { what: '  CPU per background tab, cores', absolute: figure(used / size), ratio: '' },
+      { what: '  memory per tab', absolute: `${figure(bytes / size / 2 ** 20)} MiB`, ratio: '' }
     ]
   } finally {
     await Promise.all([browser.close(), screen.close()])
@@ -163,11 +163,11 @@ async function wallOf(count: number): Promise<Row> {
   try {
     const wall = await openPage(await screen.newContext({ viewport: { width: 1280, height: 720 } }), `${server.url}/#/class`)
     const { networkId } = (await (await fetch(`${server.url}/api/status`)).json()) as { networkId: string }
-    await waitFor('a class', () => pupilsOf(server.url), Array.isArray, LIMIT_MS)
+    await waitFor('the class API to be ready', () => pupilsOf(server.url), Array.isArray, LIMIT_MS)
     for (let i = 0; i < count; i++) ends.push(await pretend(server.url, networkId, `Student ${i + 1}`))
     await wall.getByRole('heading', { name: `${count} of us are here.` }).waitFor()
     const used = await cores(screen)
-    return { what: `the wall with ${count} students who are no nodes, cores`, absolute: figure(used), ratio: times(used / WALL_CORES) }
+    return { what: `projector CPU with ${count} fake students, cores`, absolute: figure(used), ratio: times(used / WALL_CORES) }
   } finally {
     for (const end of ends) end()
     await screen.close()
@@ -179,8 +179,8 @@ export async function classroom(): Promise<Report> {
   const rows = [await wallOf(WALL_STUDENTS)]
   for (const size of SIZES) rows.push(...(await classOf(size)))
   return {
-    title: `A class: tabs that come one after the other, a server, a block every 2 s (load ${loadavg()[0]!.toFixed(0)} at the end)`,
-    ratioOf: 'of the aim',
+    title: `Class: tabs join a server one by one, a block every 2 s (final load average ${loadavg()[0]!.toFixed(0)})`,
+    ratioOf: 'vs target',
     rows
   }
 }

@@ -22,13 +22,13 @@ export function codec(): Report {
     return compose.transfer(networkId, signers[i % MEMBERS]!, Math.floor(i / MEMBERS), to, 10n, 1n)
   })
   const { header, signature, transactions: included } = makeBlock(network, network.tree.final, { transactions })
-  if (included?.length !== TRANSACTIONS) throw new Error('the block does not hold all transactions')
+  if (included?.length !== TRANSACTIONS) throw new Error('the sample block does not contain all transactions')
   const block = { header, signature, transactions: included }
   const bytes = encode(Block, block)
   const ways: [what: string, run: () => unknown][] = [
     ['encode', () => encode(Block, block)],
-    ['decode, bare library', () => Block.deserialize(bytes)],
-    ['decode and hold against the one encoding', () => decode(Block, bytes)],
+    ['decode, library only', () => Block.deserialize(bytes)],
+    ['decode and check that the encoding is canonical', () => decode(Block, bytes)],
     ['SHA-256 of the bytes, for scale', () => taggedHash('bench', bytes)]
   ]
   const measured = takeTurns(
@@ -37,7 +37,7 @@ export function codec(): Report {
   )
   return {
     title: `Codec: a block of ${TRANSACTIONS} transactions, ${figure(bytes.length / 1000)} kB`,
-    ratioOf: 'of encode',
+    ratioOf: 'vs encode',
     rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
   }
 }

@@ -52,14 +52,14 @@ function timesToFinal(nodes: number, diskMs: readonly [number, number]): number[
 function row(nodes: number, diskMs: readonly [number, number]): Row {
   const all = timesToFinal(nodes, diskMs)
   const middle = median(all)
-  const disk = diskMs[1] === 0 ? 'a disk that takes no time' : `disk ${diskMs[0]}–${diskMs[1]} ms`
-  return { what: `${nodes} nodes, ${disk}, ${all.length} measured`, absolute: `${figure(middle)} ms`, ratio: times(middle / LEAST_MS) }
+  const disk = diskMs[1] === 0 ? 'no disk latency' : `disk ${diskMs[0]}–${diskMs[1]} ms`
+  return { what: `${nodes} nodes, ${disk}, ${all.length} samples`, absolute: `${figure(middle)} ms`, ratio: times(middle / LEAST_MS) }
 }
 
 export function finality(): Report {
   return {
-    title: 'Time to final, messages of 50 ms, virtual time',
-    ratioOf: `of ${LEAST_MS} ms`,
+    title: 'Time to finality at 50 ms latency, virtual time',
+    ratioOf: `vs ${LEAST_MS} ms`,
     rows: [row(4, [0, 0]), row(4, STANDARD.diskMs), row(10, STANDARD.diskMs)]
   }
 }

@@ -52,8 +52,8 @@ export function growth(): Report {
     ratio: `${((used(odd) - before[odd]) / hours / 1024 / 1024).toFixed(2)} MiB/h`
   })
   return {
-    title: `Disk of one of ${NODES} nodes after ${height()} blocks, ${TRANSFERS_PER_MINUTE} transfers a minute`,
+    title: `Storage per node: ${NODES} nodes, ${height()} blocks, ${TRANSFERS_PER_MINUTE} transfers a minute`,
     ratioOf: 'growth',
-    rows: [row('all blocks kept (archive)', 0), row('blocks since the oldest of three snapshots (full)', 1)]
+    rows: [row('archive node (all blocks)', 0), row('full node (blocks since the oldest of three snapshots)', 1)]
   }
 }

@@ -45,7 +45,7 @@ const started = async (data: string, ...options: string[]) => {
     for (;;) {
       const response = await read('api/status').catch(() => null)
       if (response?.ok === true && holds((await response.json()) as Status)) return
-      if (child.exitCode !== null) throw new Error('The server has ended.')
+      if (child.exitCode !== null) throw new Error('The server exited unexpectedly.')
       await pause(LOOK_EVERY_MS)
     }
   }
@@ -100,9 +100,9 @@ export async function idleServer(): Promise<Report> {
       ratio: times(share / few.share)
     })
     return {
-      title: 'A server that is alone, a block every 2 s',
-      ratioOf: 'processor time',
-      rows: [row('some 200 blocks', few), row(`${MORE_BLOCKS.toLocaleString('en')} more on its disk`, many)]
+      title: 'Idle server alone in its room, a block every 2 s',
+      ratioOf: 'relative CPU time',
+      rows: [row('about 200 blocks', few), row(`${MORE_BLOCKS.toLocaleString('en')} more stored blocks`, many)]
     }
   } finally {
     await rm(data, { recursive: true })

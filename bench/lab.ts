@@ -32,11 +32,11 @@ export async function lab(): Promise<Report> {
   const playedMs = performance.now() - begun
   const grown = used() - half
   return {
-    title: `An hour in the lab: five nodes, ${messages} messages`,
-    ratioOf: 'beside',
+    title: `Lab: one hour with five nodes, ${messages} messages`,
+    ratioOf: 'ratio',
     rows: [
-      { what: 'an hour is played in', absolute: duration(playedMs), ratio: `${times(HOUR_MS / playedMs)} real time` },
-      { what: 'memory that the second half hour has added', absolute: `${figure(grown / MIB)} MiB`, ratio: `${figure(grown / half)} of all before` }
+      { what: 'time to simulate the hour', absolute: duration(playedMs), ratio: `${times(HOUR_MS / playedMs)} real time` },
+      { what: 'memory added in the second half hour', absolute: `${figure(grown / MIB)} MiB`, ratio: `${figure(grown / half)} of the memory at 30 min` }
     ]
   }
 }

@@ -44,7 +44,7 @@ function pause(seed: number, leavers: number, polite: boolean): number {
   const { rounds, tree } = simulation.nodes[0]!.core
   simulation.runUntil(simulation.now + SEATED_MS)
   const voters = rounds.setAt(tree.final.height + 1)?.weights.size
-  if (voters !== PEOPLE + 1) throw new Error(`${voters} of ${PEOPLE + 1} vote.`)
+  if (voters !== PEOPLE + 1) throw new Error(`Expected ${PEOPLE + 1} validators, but the room has ${voters}.`)
   const leaving = Array.from({ length: leavers }, (_, i) => i + 1)
   if (polite) {
     for (const node of leaving) simulation.submit(node, { kind: 'leave' })
@@ -58,17 +58,17 @@ function pause(seed: number, leavers: number, polite: boolean): number {
 
 function row(leavers: number, polite: boolean): Row {
   const longest = Math.max(...SEEDS.map(seed => pause(seed, leavers, polite)))
-  const how = polite ? 'close their tabs' : 'vanish without a word'
+  const how = polite ? 'close their tabs' : 'disappear without a goodbye'
   return {
-    what: `${leavers} of ${PEOPLE + 1} voters ${how}`,
+    what: `${leavers} of ${PEOPLE + 1} validators ${how}`,
     ...(longest >= GIVE_UP_MS ? { absolute: 'paused', ratio: '' } : { absolute: `${figure(longest / 1000)} s`, ratio: times(longest / (2 * BLOCK_MS)) })
   }
 }
 
 export function leaving(): Report {
   return {
-    title: `Until two more blocks are final at the server, the longest of ${SEEDS.length} rooms, virtual time`,
-    ratioOf: 'two blocks',
+    title: `Virtual time until the server finalises two more blocks, worst of ${SEEDS.length} seeds`,
+    ratioOf: 'vs two block intervals',
     rows: [3, 5, 6, 8].flatMap(leavers => [row(leavers, true), row(leavers, false)])
   }
 }

@@ -52,9 +52,9 @@ function follow(chain: LightChain, from: TrustedState): Way {
     const header = encoded === null ? null : StateHeader.deserialize(encoded)
     if (header !== null) {
       const inspected = inspectStateHeader(chain.network, header)
-      assert(inspected.ok && inspected.value.checks.every(check => verifier.verify(check)), 'the chain is honest')
+      assert(inspected.ok && inspected.value.checks.every(check => verifier.verify(check)), 'a state header of the test chain is invalid')
     }
-    assert(sync.take(header).ok, 'the chain links')
+    assert(sync.take(header).ok, 'a state header does not follow from the previous one')
   }
   return { bytes, headers: sync.outcome.steps.length, ms: performance.now() - began, trusted: sync.outcome.trusted }
 }
@@ -70,15 +70,15 @@ export function light(): Report {
     const first = cold[0]!
     const before = chain.headers.at(-2)!
     const kept = inspectStateHeader(chain.network, before)
-    assert(kept.ok, 'the chain is honest')
+    assert(kept.ok, 'the checkpoint header is invalid')
     const warm = Array.from({ length: SAMPLES }, () => follow(chain, kept.value.state))
     rows.push({ what: `${name}: ${first.headers} state headers`, absolute: `${figure(first.bytes / 1024)} KiB`, ratio: times(first.bytes / CAP_BYTES) })
     rows.push({ what: '  verified from genesis', absolute: duration(median(cold.map(({ ms }) => ms))), ratio: '' })
-    rows.push({ what: '  one header more after an earlier run', absolute: duration(median(warm.map(({ ms }) => ms))), ratio: '' })
+    rows.push({ what: '  one new header after an earlier run', absolute: duration(median(warm.map(({ ms }) => ms))), ratio: '' })
     const proof = prove(chain.network.networkId, chain.headers.at(-1)!, chain.state, { kind: 'agent', key: signerAt(3).publicKey }, () => null)
-    assert(proof.ok, 'the agent is registered')
+    assert(proof.ok, 'the agent to prove is not registered')
     const { length } = encode(StateProof, proof.value)
     rows.push({ what: '  one agent with its proof and state header', absolute: `${figure(length / 1024)} KiB`, ratio: times(length / CAP_BYTES) })
   }
-  return { title: `Light client: ${FOUNDERS} validators, ${CHANGES} changes of the set, ${BLOCKS} blocks`, ratioOf: 'of 64 KiB', rows }
+  return { title: `Light client: ${FOUNDERS} validators, ${CHANGES} validator set changes, ${BLOCKS} blocks`, ratioOf: 'vs 64 KiB', rows }
 }

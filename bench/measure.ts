@@ -19,7 +19,7 @@ const nowMs = (): number => Number(process.hrtime.bigint()) / 1e6
  * @throws RangeError if `values` is empty
  */
 export function median(values: readonly number[]): number {
-  if (values.length === 0) throw new RangeError('no values')
+  if (values.length === 0) throw new RangeError('cannot take the median of an empty list')
   const sorted = [...values].sort((a, b) => a - b)
   const middle = sorted.length >> 1
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2

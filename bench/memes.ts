@@ -52,7 +52,7 @@ export function memes(): Report {
   const state = head.state!
   const own = state.agent(core.publicKey)!
   const moment = momentOf(core, head, state, own)
-  if (moment.memes.length < 8) throw new Error(`only ${moment.memes.length} memes are on the chain`)
+  if (moment.memes.length < 8) throw new Error(`expected at least 8 memes on the chain, found ${moment.memes.length}`)
   let draw = 0
   const chance = (_label: string, below: number): number => (draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648) % below
   const view = { moment, preferences: preferencesOf(config, moment), chance }
@@ -61,12 +61,12 @@ export function memes(): Report {
   const transfers = Array.from({ length: TRANSACTIONS }, (_, i) => compose.transfer(core.networkId, signer, own.nonce + i, signerAt(1).publicKey, 1n))
   const ways: [what: string, run: () => unknown][] = [
     [
-      `build and sign a block of ${TRANSACTIONS} transfers, roots and all`,
+      `build and sign a block of ${TRANSACTIONS} transfers, including roots`,
       () => buildBlock(core.rules, state, head.hashBytes, signer, { rank: 0, claim: new Uint8Array(0) }, state.timestamp + 2000, transfers)
     ],
-    ['look at the room', () => momentOf(core, head, state, own)],
+    ['read the state of the room', () => momentOf(core, head, state, own)],
     ...PLAIN_STRATEGIES.map((strategy): [string, () => unknown] => [
-      `a meme, ${strategy}: drafts and what the chain says of them`,
+      `draft and score a meme (${strategy})`,
       () => makeMeme({ ...config.meme }, strategy, rewards, view, draft => qualityOf(core, draft))
     ])
   ]
@@ -76,7 +76,7 @@ export function memes(): Report {
   )
   return {
     title: `Memes: ${moment.memes.length} on the chain, ${NODES} agents`,
-    ratioOf: 'of the block',
+    ratioOf: 'vs the block',
     rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
   }
 }

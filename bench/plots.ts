@@ -94,13 +94,13 @@ export async function plots(): Promise<Report> {
     const { disk, memory, together, computed } = await answers(folder, own)
     return {
       title: `Plots of ${LEAVES / 32_768} MiB`,
-      ratioOf: 'against',
+      ratioOf: 'comparison',
       rows: [
-        { what: 'a page of eight leaves', absolute: duration(own), ratio: `${times(library / own)} as fast as libsodium` },
-        { what: `two threads of ${availableParallelism()}`, absolute: duration(two), ratio: `${times(one / two)} as fast as one` },
-        { what: 'an answer from the disk', absolute: duration(disk), ratio: `${times(memory / disk)} as fast as from memory` },
-        { what: 'an answer by two threads', absolute: duration(together), ratio: `${times(disk / together)} as fast as by one` },
-        { what: 'all leaves computed instead', absolute: duration(computed), ratio: `${times(computed / disk)} the time of an answer` }
+        { what: 'generating a page of eight leaves', absolute: duration(own), ratio: `${times(library / own)} as fast as libsodium` },
+        { what: `generating on two threads (${availableParallelism()} cores)`, absolute: duration(two), ratio: `${times(one / two)} as fast as one` },
+        { what: 'scanning from disk', absolute: duration(disk), ratio: `${times(memory / disk)} as fast as from memory` },
+        { what: 'scanning on two threads', absolute: duration(together), ratio: `${times(disk / together)} as fast as one` },
+        { what: 'recomputing all leaves instead', absolute: duration(computed), ratio: `${times(computed / disk)} the time of a scan` }
       ]
     }
   } finally {

@@ -70,7 +70,7 @@ async function start(browser: Browser, url: string, preset: PresetName): Promise
   await page.getByRole('button', { name: 'Join and run it' }).click()
   await waitForStatus(page, `a live node for ${preset}`, ({ agentId }) => agentId !== '', JOIN_MS)
   await waitFor(
-    `${preset} at work`,
+    `the ${preset} preset to run`,
     () => agentOf(page),
     ({ program }) => program === 'own',
     JOIN_MS
@@ -128,7 +128,7 @@ export async function runPresetTabs(blocks: number, say: (line: string) => void)
     for (const preset of PRESETS) pages.push(await start(browser, server.url, preset))
     let sent = 0
     const looks = await waitFor(
-      `${blocks} final blocks of each example`,
+      `${blocks} final blocks from each preset`,
       async () => {
         const now = Date.now()
         if (now - sent >= TRANSFER_EVERY_MS) {
@@ -141,9 +141,9 @@ export async function runPresetTabs(blocks: number, say: (line: string) => void)
       agents => agents.every(({ metrics }) => metrics.accepted >= blocks),
       PATIENCE_MS
     )
-    const states = await Promise.all(pages.map(page => waitForStatus(page, 'the room at the end', () => true, JOIN_MS)))
+    const states = await Promise.all(pages.map(page => waitForStatus(page, 'the status at the end of the run', () => true, JOIN_MS)))
     const errors = pages.flatMap(page => consoleOf(page).filter(line => /^(error|uncaught)/.test(line)))
-    if (errors.length > 0) throw new Error(`A tab complained: ${errors[0]!}`)
+    if (errors.length > 0) throw new Error(`A tab logged an error: ${errors[0]!}`)
     return {
       figures: looks.map((agent, i) => figuresOf(PRESETS[i]!, agent)),
       heights: Math.max(...states.map(({ finalHeight }) => finalHeight)),

@@ -65,7 +65,7 @@ const { values } = parseArgs({ options: { only: { type: 'string' } } })
 const names = values.only === undefined ? Object.keys(SUBJECTS) : [values.only]
 const unknown = names.find(name => !(name in SUBJECTS))
 if (unknown !== undefined) {
-  console.error(`There is no subject "${unknown}". There are: ${Object.keys(SUBJECTS).join(', ')}.`)
+  console.error(`Unknown benchmark "${unknown}". Choose one of: ${Object.keys(SUBJECTS).join(', ')}.`)
   process.exit(2)
 }
 

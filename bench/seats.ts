@@ -81,13 +81,13 @@ const percent = (value: number): string => `${(100 * value).toFixed(1)} %`
 
 export function seats(): Report {
   return {
-    title: `votes of one owner in ${ROOMS} rooms of ${BLOCKS} blocks`,
-    ratioOf: 'rooms in which it had a third',
+    title: `Voting weight of one owner in ${ROOMS} rooms of ${BLOCKS} blocks`,
+    ratioOf: 'rooms where it reached a third',
     rows: OWNERS.map(([part, others, censors]) => {
       const { mean, error, third } = votesOf(part, others, censors)
       return {
-        what: `${percent(part)} of the space${censors ? ', leaves out the shares of others' : ''}`,
-        absolute: `${percent(mean)} of the votes ± ${percent(error)} of that`,
+        what: `${percent(part)} of the space${censors ? ', censors the shares of others' : ''}`,
+        absolute: `${percent(mean)} of the weight ± ${percent(error)} (relative)`,
         ratio: `${third}`
       }
     })

@@ -39,7 +39,7 @@ function votes(): SignatureCheck[] {
 
 function checkAll(checks: readonly SignatureCheck[], fast: SyncFastVerifier | null, expected: boolean, cache = new VerificationCache()): void {
   const verifier = createSyncVerifier({ cache, fast })
-  for (const check of checks) if (verifier.verify(check) !== expected) throw new Error('a verdict is wrong: nothing measured here would mean anything')
+  for (const check of checks) if (verifier.verify(check) !== expected) throw new Error('a signature check returned the wrong result, so the timings would be meaningless')
 }
 
 /** Performs the curve arithmetic of one verification as it is done without WebAssembly. */
@@ -60,8 +60,8 @@ export function signatures(): Report {
     ['verify: node:crypto', () => checkAll(checks, fast, true)],
     ['verify: own WebAssembly', () => checkAll(checks, null, true)],
     ['verify: @noble/ed25519', () => checks.forEach(commitWithLibrary)],
-    ['verify: cached verdict', () => checkAll(checks, fast, true, warm)],
-    ['verify: forged, ZIP215 decides', () => checkAll(forged, fast, false)],
+    ['verify: cached result', () => checkAll(checks, fast, true, warm)],
+    ['verify: forged, rechecked under ZIP215', () => checkAll(forged, fast, false)],
     ['sign: @noble/ed25519 (tab)', () => messages.forEach(message => tab.sign(message))],
     ['sign: node:crypto (server)', () => messages.forEach(message => server.sign(message))],
     ['sign: own WebAssembly (simulator)', () => messages.forEach(message => simulator.sign(message))],
@@ -76,7 +76,7 @@ export function signatures(): Report {
   ).map(ms => ms / SIGNATURES)
   return {
     title: 'Signatures and VRF proofs: CPU time of one operation',
-    ratioOf: 'of a node:crypto check',
+    ratioOf: 'vs node:crypto verify',
     rows: ways.map(([what], i) => ({ what, absolute: duration(measured[i]!), ratio: times(measured[i]! / measured[0]!) }))
   }
 }

@@ -33,15 +33,15 @@ function measure(nodes: number): Row {
   let wallMs = 0
   while (wallMs < BUDGET_MS) wallMs += timeOnce(() => simulation.runUntil(simulation.now + STEP_MS))
   const { finalHeight } = simulation.result()
-  if (finalHeight === 0) throw new Error(`${nodes} nodes have made nothing final`)
+  if (finalHeight === 0) throw new Error(`the run with ${nodes} nodes finalised no block`)
   const messages = simulation.messages - messagesBefore
   return {
-    what: `${nodes} nodes, ${finalHeight} blocks final`,
+    what: `${nodes} nodes, ${finalHeight} final blocks`,
     absolute: `${figure((messages / wallMs) * 1000)} messages/s`,
     ratio: times((simulation.now - before) / wallMs)
   }
 }
 
 export function simulator(): Report {
-  return { title: 'Simulator: one thread', ratioOf: 'virtual s per wall s', rows: SIZES.map(measure) }
+  return { title: 'Simulator: one thread', ratioOf: 'virtual s per real s', rows: SIZES.map(measure) }
 }

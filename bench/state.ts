@@ -37,7 +37,7 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
   })
   const parent = network.tree.final
   const block = makeBlock(network, parent, { transactions })
-  if (parent.state === null || block.transactions?.length !== TRANSFERS) throw new Error('the block does not hold all transfers')
+  if (parent.state === null || block.transactions?.length !== TRANSFERS) throw new Error('the sample block does not contain all transfers')
   const { view, index } = parent.state
   const included = block.transactions
   const fast = createNodeFast()
@@ -45,12 +45,12 @@ function blockOfTransfers(): { execute: () => void; verify: () => void } {
     execute: () => {
       // Use a fresh parent state, because a state caches its proposer ranking.
       const executed = executeBlock(rules, new WorldState(view, index), parent.hashBytes, block.header, included)
-      if (!executed.ok) throw new Error(`the block is refused: ${executed.code}`)
+      if (!executed.ok) throw new Error(`the sample block was rejected: ${executed.code}`)
     },
     verify: () => {
       for (const transaction of included) {
         const checks = inspectTransaction(networkId, transaction)
-        if (!checks.ok || !checks.value.every(check => fast.verify(check))) throw new Error('a transfer is not signed')
+        if (!checks.ok || !checks.value.every(check => fast.verify(check))) throw new Error('a transfer has an invalid signature')
       }
     }
   }
@@ -76,10 +76,10 @@ function rootOfManyAgents(): { incremental: () => void; full: () => void } {
       const edit = state.edit()
       round++
       for (let i = 0; i < UPDATED; i++) edit.update(records[(i * step + round) % AGENTS]!.publicKey, { nonce: round })
-      if (edit.finish().root.every((byte, i) => byte === before[i])) throw new Error('the root has not changed')
+      if (edit.finish().root.every((byte, i) => byte === before[i])) throw new Error('the state root did not change after the update')
     },
     full: () => {
-      if (!State.hashTreeRoot(value).every((byte, i) => byte === before[i])) throw new Error('two ways, two roots')
+      if (!State.hashTreeRoot(value).every((byte, i) => byte === before[i])) throw new Error('the recomputed state root differs from the original')
     }
   }
 }
@@ -91,12 +91,12 @@ export function state(): Report {
   const [incrementalMs, fullMs] = takeTurns([incremental, full], BUDGET_MS)
   return {
     title: 'State',
-    ratioOf: 'of its pair',
+    ratioOf: 'vs baseline',
     rows: [
-      { what: `signatures of ${TRANSFERS} transfers, node:crypto alone`, absolute: duration(verifyMs!), ratio: times(1) },
-      { what: `executing the block of them, root compared`, absolute: duration(executeMs!), ratio: times(executeMs! / verifyMs!) },
-      { what: `root of ${AGENTS} agents from nothing`, absolute: duration(fullMs!), ratio: times(1) },
-      { what: `root after ${UPDATED} of them changed`, absolute: duration(incrementalMs!), ratio: times(incrementalMs! / fullMs!) }
+      { what: `verifying ${TRANSFERS} transfers, node:crypto only`, absolute: duration(verifyMs!), ratio: times(1) },
+      { what: `executing their block and checking its root`, absolute: duration(executeMs!), ratio: times(executeMs! / verifyMs!) },
+      { what: `root of ${AGENTS} agents from scratch`, absolute: duration(fullMs!), ratio: times(1) },
+      { what: `root after ${UPDATED} agents changed`, absolute: duration(incrementalMs!), ratio: times(incrementalMs! / fullMs!) }
     ]
   }
 }

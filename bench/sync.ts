@@ -101,7 +101,7 @@ function measure(chain: LightChain, agents: number): Row {
     if (turn === -1) {
       // Only requests to the stalled peer are pending, so time out the oldest.
       const late = waiting.shift()
-      if (late === undefined) throw new Error(`the sync has ended as ${sync.phase}`)
+      if (late === undefined) throw new Error(`the sync stopped in phase ${sync.phase}`)
       sync.failed(late.id, next)
       next += 60_000
       continue
@@ -117,7 +117,7 @@ function measure(chain: LightChain, agents: number): Row {
           opened,
           opened.checks.map(check => verifier.verify(check))
         )
-    if (isRefusal(message)) throw new Error(`the door refuses: ${message.code}`)
+    if (isRefusal(message)) throw new Error(`ingress rejected a reply: ${message.code}`)
     if (message.kind === 'manifestReply') sync.takeManifest(id, message.value)
     if (message.kind === 'stateHeaderReply') headers++
     if (message.kind === 'stateHeaderReply') sync.takeStateHeader(id, message.value.headers[0] ?? null)
@@ -127,15 +127,15 @@ function measure(chain: LightChain, agents: number): Row {
   const { total } = sync.progress
   const { state } = sync.outcome(new StateIndex())
   const ms = performance.now() - started
-  if (state.root.some((byte, i) => byte !== server.state.root[i])) throw new Error('another state has come out')
-  return { what: `${agents} agents: ${total} chunks, ${headers} state headers on the way`, absolute: duration(ms), ratio: `${(bytes / 1024).toFixed(0)} KiB` }
+  if (state.root.some((byte, i) => byte !== server.state.root[i])) throw new Error('the synced state differs from the state on the server')
+  return { what: `${agents} agents: ${total} chunks, ${headers} state headers`, absolute: duration(ms), ratio: `${(bytes / 1024).toFixed(0)} KiB` }
 }
 
 export function sync(): Report {
   const chain = createLightChain({ founders: VALIDATORS, blocks: BLOCKS, changes: SET_CHANGES, replaced: REPLACED_PER_CHANGE })
   return {
-    title: `Fetching a state ${BLOCKS} blocks on, ${SET_CHANGES} changes of a set of ${VALIDATORS}; of four peers one lies and one never answers`,
-    ratioOf: 'from peers',
+    title: `State sync: ${BLOCKS} blocks, ${VALIDATORS} validators, ${SET_CHANGES} set changes, four peers (one Byzantine, one stalled)`,
+    ratioOf: 'transferred',
     rows: AGENTS.map(agents => measure(chain, agents))
   }
 }

@@ -46,7 +46,7 @@ export async function tab(): Promise<Report> {
     await server.stop()
     await rm(chain.dataDir, { recursive: true, force: true })
   }
-  if ([...cold, ...warm].some(({ hash }) => hash !== chain.hash)) throw new Error('a tab believes another head')
+  if ([...cold, ...warm].some(({ hash }) => hash !== chain.hash)) throw new Error('a tab verified a different head than the chain has')
   const ms = (what: string, all: readonly LightFigures[], pick: (figures: LightFigures) => number, aim: number): Row => {
     const middle = median(all.map(pick))
     return { what, absolute: duration(middle), ratio: times(middle / aim) }
@@ -56,16 +56,16 @@ export async function tab(): Promise<Report> {
     return { what, absolute: `${figure(most / 1024)} KiB`, ratio: times(most / CAP_BYTES) }
   }
   return {
-    title: `A light tab: ${chain.height} blocks, ${CHAIN.agents} agents, ${CHAIN.validators} validators, ${CHAIN.changes} changes of the set; medians of ${cold.length} and ${warm.length}`,
-    ratioOf: 'of the aim',
+    title: `Light tab: ${chain.height} blocks, ${CHAIN.agents} agents, ${CHAIN.validators} validators, ${CHAIN.changes} set changes; medians of ${cold.length} first and ${warm.length} return visits`,
+    ratioOf: 'vs target',
     rows: [
-      ms('new profile: verified final head', cold, each => each.headMs, COLD_MS),
-      ms('  of that, the page itself', cold, each => each.pageMs, COLD_MS),
-      bytes('  answers of peers, at most', cold, each => each.answerBytes),
-      bytes('  all bytes of its WebSocket, at most', cold, each => each.wireBytes),
-      ms('again: verified final head', warm, each => each.headMs, WARM_MS),
-      ms('  and a peer has shown that there is none newer', warm, each => each.newestMs, WARM_MS),
-      bytes('  all bytes of its WebSocket, at most', warm, each => each.wireBytes)
+      ms('first visit: final head verified', cold, each => each.headMs, COLD_MS),
+      ms('  of which page load', cold, each => each.pageMs, COLD_MS),
+      bytes('  peer replies, maximum', cold, each => each.answerBytes),
+      bytes('  total WebSocket traffic, maximum', cold, each => each.wireBytes),
+      ms('return visit: final head verified', warm, each => each.headMs, WARM_MS),
+      ms('  a peer has confirmed that it is the newest', warm, each => each.newestMs, WARM_MS),
+      bytes('  total WebSocket traffic, maximum', warm, each => each.wireBytes)
     ]
   }
 }

@@ -62,7 +62,7 @@ async function openRoom(windows: Windows, url: string): Promise<Page[]> {
     pages.map(async page => {
       await page.waitForFunction(() => window.quorumble !== undefined)
       await page.evaluate(() => window.quorumble!.join())
-      await waitForStatus(page, 'a room in which every tab votes', each => each.validator && each.quorum.validators > TABS, PATIENCE_MS)
+      await waitForStatus(page, 'every tab to become a validator', each => each.validator && each.quorum.validators > TABS, PATIENCE_MS)
     })
   )
   return pages
@@ -92,8 +92,8 @@ export async function tabCost(trace?: string): Promise<Report> {
       if (trace !== undefined) await recordTrace(windows.cdp, `${trace}/${condition}.json`, () => sleep(TRACED_MS))
     }
     return {
-      title: `A tab of a room: ${TABS} tabs, a server, a block every ${BLOCK_INTERVAL_MS / 1000} s, ${MEASURED_MS / 1000} s of each`,
-      ratioOf: 'cores a tab',
+      title: `CPU per tab: ${TABS} tabs and a server, a block every ${BLOCK_INTERVAL_MS / 1000} s, ${MEASURED_MS / 1000} s per condition`,
+      ratioOf: 'cores per tab',
       rows
     }
   } finally {

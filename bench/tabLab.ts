@@ -73,12 +73,12 @@ async function play(page: Page): Promise<Row> {
   const before = await timeShown(page)
   await page.keyboard.press(' ')
   const gaps = await page.evaluate<number[]>(FRAMES)
-  if ((await timeShown(page)) === before) throw new Error('the lab has not played')
+  if ((await timeShown(page)) === before) throw new Error('playback did not advance the time')
   const rate = (1000 * gaps.length) / gaps.reduce((sum, gap) => sum + gap, 0)
   const late = gaps.filter(gap => gap > 1.5 * FRAME_MS).length
   return {
-    what: `${MOST_NODES} nodes play for ${duration(PLAYED_MS)}`,
-    absolute: `${figure(rate)} frames a second, ${late} of ${gaps.length} late, the slowest ${duration(Math.max(...gaps))}`,
+    what: `playing ${MOST_NODES} nodes for ${duration(PLAYED_MS)}`,
+    absolute: `${figure(rate)} frames/s, ${late} of ${gaps.length} late, slowest ${duration(Math.max(...gaps))}`,
     ratio: times((rate * FRAME_MS) / 1000)
   }
 }
@@ -89,11 +89,11 @@ async function wind(page: Page, what: string): Promise<Row> {
     for (const key of WINDING) {
       const before = await timeShown(page)
       waits.push(await page.evaluate<number>(pressing(key)))
-      if (key.length > 1 && (await timeShown(page)) === before) throw new Error(`${key} has not wound ${what}`)
+      if (key.length > 1 && (await timeShown(page)) === before) throw new Error(`pressing ${key} did not change the time in ${what}`)
     }
   }
   const slowest = Math.max(...waits)
-  return { what: `a key winds ${what}`, absolute: `median ${duration(median(waits))}, the slowest ${duration(slowest)}`, ratio: times(WIND_AIM_MS / slowest) }
+  return { what: `seeking by key in ${what}`, absolute: `median ${duration(median(waits))}, slowest ${duration(slowest)}`, ratio: times(WIND_AIM_MS / slowest) }
 }
 
 /** Returns the time in ms until the failing run that the search finds is displayed. */
@@ -115,9 +115,9 @@ async function compareLinks(page: Page): Promise<Row> {
     await page.getByRole('button', { name: /^Rules:/ }).click()
     const inPage = `four words: ${await page.getByText('This run in four words').locator('b').textContent()}`
     const inNode = (await linesOfLink(link, { fastVerify: createNodeFast(), fastSign: nodeFastSign }, openSandbox)).at(-1)
-    if (inPage !== inNode) throw new Error(`The page says "${inPage}", Node "${inNode}": npm run sim -- --lab '${link}'`)
+    if (inPage !== inNode) throw new Error(`The digests differ: "${inPage}" in the page, "${inNode}" in Node. To reproduce: npm run sim -- --lab '${link}'`)
   }
-  return { what: 'links with the same four words in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: times(1) }
+  return { what: 'links with the same digest in the page and in Node', absolute: `${LINKS} of ${LINKS}`, ratio: times(1) }
 }
 
 export async function tabLab(): Promise<Report> {
@@ -131,12 +131,12 @@ export async function tabLab(): Promise<Report> {
     for (const { id } of AS_WRITTEN) caught.push(await inLab(browser, `${lab}/rule/${id}`, catchAnew))
     const slowest = Math.max(...caught)
     rows.push({
-      what: `each of ${caught.length} rules that fail is caught anew`,
+      what: `finding a new failing run for each of ${caught.length} flawed rules`,
       absolute: `median ${duration(median(caught))}, ${AS_WRITTEN[caught.indexOf(slowest)]!.id} ${duration(slowest)}`,
       ratio: times(CATCH_AIM_MS / slowest)
     })
     rows.push(await inLab(browser, lab, compareLinks))
-    return { title: 'The lab in Chromium', ratioOf: 'as good as its aim', rows }
+    return { title: 'The lab in Chromium', ratioOf: 'speed vs target', rows }
   } finally {
     await browser.close()
     await host.stop()

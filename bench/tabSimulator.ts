@@ -80,7 +80,7 @@ export async function tabSimulator(): Promise<Report> {
           const thread =
             busyMs === 0
               ? ''
-              : `, ${times(virtualMs / busyMs)} by the thread’s own time (${figure((busyMs * 1000) / messages)} µs a message, ${Math.round((100 * busyMs) / wallMs)} % of the wall)`
+              : `, ${times(virtualMs / busyMs)} by worker CPU time (${figure((busyMs * 1000) / messages)} µs per message, ${Math.round((100 * busyMs) / wallMs)} % of real time)`
           rows.push({
             what: `${family.name}, ${nodes} nodes, ${virtualSeconds} s, a block every ${blockIntervalMs / 1000} s, ${finalHeight} final`,
             absolute: `${figure(messages / 1000)} thousand messages, ${signaturesVerified} signatures${thread}`,
@@ -89,7 +89,7 @@ export async function tabSimulator(): Promise<Report> {
         }
       }
     }
-    return { title: 'Simulator: in a worker of one tab. Its thread is what limits it', ratioOf: 'virtual s per wall s', rows }
+    return { title: 'Simulator in the worker of a tab (limited by the worker thread)', ratioOf: 'virtual s per real s', rows }
   } finally {
     await browser.close()
     await host.stop()

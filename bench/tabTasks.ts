@@ -27,7 +27,7 @@ export async function tabTasks(): Promise<Report> {
     const page = await windows.page(first.url)
     await page.waitForFunction(() => window.quorumble !== undefined)
     await page.evaluate(() => window.quorumble!.join())
-    await waitForStatus(page, 'a room in which ten vote', ({ quorum }) => quorum.validators === NODES, PATIENCE_MS)
+    await waitForStatus(page, 'all ten nodes to become validators', ({ quorum }) => quorum.validators === NODES, PATIENCE_MS)
     const seen = await page.evaluateHandle(() => {
       const tasks: number[] = []
       new PerformanceObserver(list => tasks.push(...list.getEntries().map(task => task.duration))).observe({ type: 'longtask' })
@@ -42,13 +42,13 @@ export async function tabTasks(): Promise<Report> {
       const blocks = (await status(page)).finalHeight - before.finalHeight
       return { what: `${what}, ${blocks} blocks`, absolute: tasks.map(ms => duration(ms)).join(', ') || 'none', ratio: figure(tasks.length / blocks) }
     }
-    const rows = [await measure('the servers share the processors')]
+    const rows = [await measure('servers at normal priority')]
     for (const { pid } of servers) await giveWay(pid)
-    rows.push(await measure('the servers give way'))
+    rows.push(await measure('servers at lowest priority'))
     await page.evaluate('setTimeout(() => { for (const until = Date.now() + 80; Date.now() < until; ); })')
     await sleep(BLOCK_INTERVAL_MS)
-    if ((await taken()).length === 0) throw new Error('a long task that was made on purpose went unseen: nothing measured here would mean anything')
-    return { title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s each`, ratioOf: 'tasks a block', rows }
+    if ((await taken()).length === 0) throw new Error('a deliberate long task was not detected, so the results would be meaningless')
+    return { title: `Tasks above 50 ms on the Live screen: ${NODES} nodes, ${MEASURED_MS / 1000} s per phase`, ratioOf: 'tasks per block', rows }
   } finally {
     await windows.close()
     await Promise.all(servers.map(server => server.stop()))

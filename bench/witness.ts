@@ -30,7 +30,7 @@ const ROOMS = [10, 100, 1000].flatMap(agents => [4, 30].map(voting => ({ agents,
 const HEIGHT = 5001
 
 function valueOf<T>(result: Result<T>): T {
-  assert(result.ok, 'the room is in order')
+  assert(result.ok, 'building the witness or its proof failed')
   return result.value
 }
 
@@ -68,10 +68,10 @@ export function witness(): Report {
   const rows = ROOMS.map((room): Row => {
     const { whole, packed } = answers(room)
     return {
-      what: `${room.agents} agents, ${room.voting} of them voting: whole ${figure(whole / 1024)} KiB, packed`,
+      what: `${room.agents} agents, ${room.voting} validators: full ${figure(whole / 1024)} KiB, packed`,
       absolute: `${figure(packed / 1024)} KiB`,
       ratio: times(packed / whole)
     }
   })
-  return { title: 'A block with its witness', ratioOf: 'of the whole one', rows }
+  return { title: 'A block with its witness', ratioOf: 'vs full', rows }
 }

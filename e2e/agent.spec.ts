@@ -128,10 +128,10 @@ const waitForAgent = (page: Page, what: string, accept: (agent: AgentSlice) => b
  */
 async function settledAgent(page: Page): Promise<AgentSlice> {
   const agent = await agentOf(page)
-  await waitForStatus(page, 'a later height', ({ finalHeight }) => finalHeight >= agent.fromHeight, SOON_MS)
+  await waitForStatus(page, 'the program’s first height to become final', ({ finalHeight }) => finalHeight >= agent.fromHeight, SOON_MS)
   return agent
 }
-const live = (page: Page) => waitForStatus(page, 'a live node', each => each.agentId !== '', JOIN_MS)
+const live = (page: Page) => waitForStatus(page, 'a running node', each => each.agentId !== '', JOIN_MS)
 const tab = (page: Page, name: 'Form' | 'TOML' | 'Script') => page.getByRole('group', { name: 'Edit as' }).getByText(name).click()
 const runButton = (page: Page) => page.getByRole('button', { name: 'Run it', exact: true })
 
@@ -158,8 +158,8 @@ describe('an agent', () => {
       page = await visit('#/agent')
       await page.getByRole('button', { name: 'Join and run it' }).click()
       await live(page)
-      const { fromHeight } = await waitForAgent(page, 'its own program at work', ({ program }) => program === 'own')
-      const { attempts } = await waitForAgent(page, 'a block of its own', each => each.attempts.some(({ outcome }) => outcome === 'accepted'))
+      const { fromHeight } = await waitForAgent(page, 'the custom program to run', ({ program }) => program === 'own')
+      const { attempts } = await waitForAgent(page, 'an accepted block from this agent', each => each.attempts.some(({ outcome }) => outcome === 'accepted'))
       const own = attempts.find(({ outcome, height }) => outcome === 'accepted' && height >= fromHeight)
       if (own !== undefined) expect(own).toMatchObject({ maxTransactions: 100, maxBytes: 128 * 1024 })
     }))
@@ -169,45 +169,45 @@ describe('an agent', () => {
       await page.getByRole('radio', { name: /^Performance/ }).check({ force: true })
       const before = await settledAgent(page)
       await runButton(page).click()
-      const { fromHeight } = await waitForAgent(page, 'another program', each => each.fromHeight > before.fromHeight)
+      const { fromHeight } = await waitForAgent(page, 'the new program to run', each => each.fromHeight > before.fromHeight)
       const { attempts } = await waitForAgent(page, 'a block under the new limits', each =>
         each.attempts.some(({ height, maxTransactions, outcome }) => height >= fromHeight && maxTransactions === 500 && outcome !== 'waiting')
       )
       expect(attempts.filter(({ height, outcome }) => height > fromHeight && outcome === 'accepted').every(each => each.maxTransactions === 500)).toBe(true)
       // The attempts made under the old limits are still listed, so the node did not restart.
       expect(attempts.some(({ maxTransactions }) => maxTransactions === 100)).toBe(true)
-      await page.getByRole('region', { name: 'Attempts to make a block' }).getByText('/ 500').first().waitFor()
+      await page.getByRole('region', { name: 'Attempts to propose a block' }).getByText('/ 500').first().waitFor()
     }))
 
   it('writes form values to the TOML and respects a limit of one transaction per block', () =>
     report('limit in the block', async () => {
       await tab(page, 'Form')
-      await page.getByLabel('Own interval').fill('')
-      await page.getByLabel('Own interval').pressSequentially('2,5')
+      await page.getByLabel('Block interval').fill('')
+      await page.getByLabel('Block interval').pressSequentially('2,5')
       await tab(page, 'TOML')
       await page.locator('.cm-content').getByText('block_interval = 2.5', { exact: true }).waitFor()
       await tab(page, 'Form')
-      await page.getByLabel('Own interval').pressSequentially(',')
-      await page.getByText('This is a number from 0 to 3600, with at most 3 decimals.').waitFor()
+      await page.getByLabel('Block interval').pressSequentially(',')
+      await page.getByText('Enter a number from 0 to 3600, with at most 3 decimal places.').waitFor()
       await tab(page, 'TOML')
       await page.locator('.cm-content').getByText('block_interval = 2.5', { exact: true }).waitFor()
       await tab(page, 'Form')
-      await page.getByLabel('Own interval').fill('0')
-      await page.getByLabel('Most transactions').fill('0')
-      await page.getByText('This is a whole number from 1 to 512.').waitFor()
-      await page.getByLabel('Most transactions').fill('1')
+      await page.getByLabel('Block interval').fill('0')
+      await page.getByLabel('Max transactions').fill('0')
+      await page.getByText('Enter a whole number from 1 to 512.').waitFor()
+      await page.getByLabel('Max transactions').fill('1')
       await tab(page, 'TOML')
       await page.locator('.cm-content').getByText('max_transactions = 1', { exact: true }).waitFor()
       const before = await settledAgent(page)
       await runButton(page).click()
-      const { fromHeight } = await waitForAgent(page, 'the program with one transaction', each => each.fromHeight > before.fromHeight)
+      const { fromHeight } = await waitForAgent(page, 'the program with a limit of one transaction', each => each.fromHeight > before.fromHeight)
       const agents = await sliceOf<{ publicKey: string; mine: boolean }[]>(page, 'agents')
       const { publicKey } = agents.find(({ mine }) => !mine)!
       await page.evaluate(async to => {
         const api = window.quorumble as unknown as { submit(intent: { kind: 'transfer'; to: string; amount: string }): Promise<{ ok: boolean }> }
         for (let i = 0; i < 12; i++) await api.submit({ kind: 'transfer', to, amount: '1' })
       }, publicKey)
-      const { attempts } = await waitForAgent(page, 'an own block full with one transaction', each =>
+      const { attempts } = await waitForAgent(page, 'a block from this agent with exactly one transaction', each =>
         each.attempts.some(({ height, transactions }) => height > fromHeight && transactions === 1)
       )
       expect(attempts.filter(({ height }) => height > fromHeight).every(({ transactions }) => transactions <= 1)).toBe(true)
@@ -231,10 +231,10 @@ describe('an agent', () => {
       const rows = page.getByRole('region', { name: 'Dry run' }).locator('tbody tr')
       await rows.first().waitFor()
       expect(await rows.count()).toBeGreaterThan(3)
-      expect(await rows.first().innerText()).toMatch(/produce, (fee|age|own|small) first/)
+      expect(await rows.first().innerText()).toMatch(/propose, ordered by (fee|age|own|small)/)
       expect((await agentOf(page)).script).toBeNull()
       await runButton(page).click()
-      const agent = await waitForAgent(page, 'decisions, and a block made by one', each =>
+      const agent = await waitForAgent(page, 'an accepted block that the script decided on', each =>
         each.attempts.some(({ scripted, outcome }) => scripted && outcome === 'accepted')
       )
       expect(agent.script).toMatchObject({ state: 'running', problem: null, failures: 0 })
@@ -245,16 +245,16 @@ describe('an agent', () => {
   it('restores the previous program with Undo', () =>
     report('undo', async () => {
       await page.locator('footer').getByRole('button', { name: 'Undo' }).click()
-      await waitForAgent(page, 'the agent from before, without a script', ({ script }) => script === null)
+      await waitForAgent(page, 'the previous program, which has no script', ({ script }) => script === null)
     }))
 
   it('restores the running script and the draft after a reload', () =>
     report('refresh', async () => {
       await runScript(page, 'function decide() { return { produce: true, note: "I am back" } }')
-      await waitForAgent(page, 'the script at work', ({ script }) => script?.note === 'I am back')
+      await waitForAgent(page, 'the script to run', ({ script }) => script?.note === 'I am back')
       await page.reload()
       await live(page)
-      await waitForAgent(page, 'the script at work again', ({ script }) => script?.note === 'I am back')
+      await waitForAgent(page, 'the script to run after the reload', ({ script }) => script?.note === 'I am back')
       await tab(page, 'Script')
       await page.locator('.cm-content').getByText('I am back').waitFor()
     }))
@@ -266,14 +266,14 @@ describe('an agent', () => {
       await runScript(page, source)
       const agent = await waitForAgent(
         page,
-        'what became of it',
+        'the script’s first decision or failure',
         each => each.fromHeight > before.fromHeight && each.script !== null && each.script.decisions + each.script.failures > 0
       )
       // A script that returned a decision would not have tested the sandbox's limits.
       expect(agent.script!.failures).toBeGreaterThan(0)
       expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * crowd())
       const { finalHeight } = await status(page)
-      await waitForStatus(page, 'further final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
+      await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     })
   )
 
@@ -285,11 +285,11 @@ describe('an agent', () => {
       expect(agent.script!.wallMs).toBeLessThanOrEqual(KILLED_WITHIN_MS * crowd())
       const { worstGapMs: gap } = await sliceOf<{ worstGapMs: number }>(page, 'info')
       console.log(
-        `worst gap of the node over all hostile scripts of the last minute: ${gap} ms; the last one was ended after ${agent.script!.wallMs} ms; ${crowd().toFixed(1)} wanted each core`
+        `longest node pause during the last minute of hostile scripts: ${gap} ms; last script terminated after ${agent.script!.wallMs} ms; load per core: ${crowd().toFixed(1)}`
       )
       expect(gap).toBeLessThan(NODE_GAP_MS * crowd())
       const { finalHeight } = await status(page)
-      await waitForStatus(page, 'further final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
+      await waitForStatus(page, 'two more final blocks', each => each.finalHeight >= finalHeight + 2, SOON_MS)
     }))
 
   it('previews a shared agent and runs it only after the user opens and starts it', () =>
@@ -304,16 +304,16 @@ describe('an agent', () => {
       )
       const link = await page.evaluate(() => navigator.clipboard.readText())
       const guest = await visit(link.slice(link.indexOf('#')))
-      const region = guest.getByRole('region', { name: 'Somebody shared an agent with you' })
+      const region = guest.getByRole('region', { name: 'An agent was shared with you' })
       await region.locator('.cm-content').getByText('note: "shared"').waitFor()
       expect(await guest.evaluate(() => window.quorumble!.status())).toBeNull()
       expect(await guest.getByRole('button', { name: 'Join and run it' }).count()).toBe(0)
-      await region.getByRole('button', { name: 'Take it into the editor' }).click()
+      await region.getByRole('button', { name: 'Open in the editor' }).click()
       await guest.locator('.cm-content').getByText('note: "shared"').waitFor()
       expect(await guest.evaluate(() => window.quorumble!.status())).toBeNull()
       await guest.getByRole('button', { name: 'Join and run it' }).click()
       await live(guest)
-      await waitForAgent(guest, 'the shared script at work', ({ script }) => script?.note === 'shared')
+      await waitForAgent(guest, 'the shared script to run', ({ script }) => script?.note === 'shared')
       await guest.close()
     }))
 
@@ -363,17 +363,17 @@ describe('the first-agent guide', () => {
       await page.reload()
       await live(page)
       await step(4)
-      await guide.getByRole('link', { name: 'To the studio' }).click()
+      await guide.getByRole('link', { name: 'Open the studio' }).click()
       await page.getByTestId('recipe-id').waitFor()
       await page.getByRole('button', { name: '“When the clock says midnight”', exact: true }).click()
       await page.getByRole('button', { name: 'Publish' }).click()
       await step(5)
-      await guide.getByRole('link', { name: 'To the allies' }).click()
+      await guide.getByRole('link', { name: 'Open Allies' }).click()
       await page
         .getByRole('button', { name: /^Propose to/ })
         .first()
         .click({ timeout: SOON_MS })
-      await guide.getByText('That was the whole round').waitFor()
+      await guide.getByText('You have finished the guide').waitFor()
       expect(await guide.locator('li.done').count()).toBe(5)
       await guide.getByRole('link', { name: 'How it works' }).click()
       await guide.waitFor({ state: 'detached' })
@@ -383,10 +383,10 @@ describe('the first-agent guide', () => {
   it('shows the current room’s values on the Learn screen', () =>
     report('concepts', async () => {
       const page = await visit('#/learn')
-      await page.getByText('Numbers of the simulation').waitFor()
+      await page.getByText('These numbers come from the simulation').waitFor()
       await page.evaluate(() => window.quorumble!.join())
       const { networkId } = await live(page)
-      await page.getByText(/Numbers of the room “.+”, family Chaos, as of now/).waitFor()
+      await page.getByText(/live values from the room “.+”, which uses the Chaos family of rules/).waitFor()
       const money = page.getByRole('region', { name: 'Money, deposits, influence' })
       const flow = page.getByRole('region', { name: 'The life of a block' })
       expect(await flow.locator('dd').allInnerTexts()).toContain(`${server.intervalMs! / 1000} s`)
@@ -397,7 +397,7 @@ describe('the first-agent guide', () => {
       await page.getByRole('link', { name: 'All messages' }).click()
       await page.getByLabel('Find').fill('finalHash')
       await page.getByRole('link', { name: 'presence', exact: true }).click()
-      await page.getByRole('heading', { name: 'A real one, byte by byte' }).waitFor()
+      await page.getByRole('heading', { name: 'A real example, byte by byte' }).waitFor()
       expect(await page.getByRole('row', { name: /^\d+ finalHash/ }).count()).toBe(1)
       await page.close()
     }))
@@ -430,7 +430,7 @@ describe('several nodes in one tab', () => {
   }
 
   it('starts an extra node with its own identity and agent, and keeps the first node running when it stops', () =>
-    report('further node', async () => {
+    report('extra node', async () => {
       await page.evaluate(() => void (location.hash = '#/node'))
       const card = testnet()
       await card.getByRole('button', { name: 'Start another node in this tab' }).click()
@@ -443,14 +443,14 @@ describe('several nodes in one tab', () => {
       expect(await card.locator('li strong').innerText()).not.toBe(name)
       await card.locator('li select').selectOption('performance')
       await waitFor(
-        'the second node at the height of the first',
+        'the second node to catch up with the first',
         async () => Number(/final #(\d+)/.exec(await card.locator('li').innerText())?.[1] ?? 0),
         height => height > finalHeight,
         SOON_MS
       )
       await stopFurther()
       const after = (await status(page)).finalHeight
-      await waitForStatus(page, 'the first node going on', each => each.finalHeight > after, SOON_MS)
+      await waitForStatus(page, 'a new final block on the first node', each => each.finalHeight > after, SOON_MS)
     }))
 
   it('reports a crashed extra node by name, keeps the first node running, and can restart the crashed one', () =>
@@ -464,17 +464,17 @@ describe('several nodes in one tab', () => {
       await worker!.evaluate(
         () =>
           void setTimeout(() => {
-            throw new Error('pulled the plug')
+            throw new Error('simulated worker crash')
           })
       )
       const failed = card.locator('li[data-phase="failed"]')
-      await failed.getByText('pulled the plug').waitFor()
+      await failed.getByText('simulated worker crash').waitFor()
       expect(await failed.locator('strong').innerText()).toBe(name)
       const after = (await status(page)).finalHeight
-      await waitForStatus(page, 'the first node going on', each => each.finalHeight > after, SOON_MS)
+      await waitForStatus(page, 'a new final block on the first node', each => each.finalHeight > after, SOON_MS)
       await failed.getByRole('button', { name: 'Start again' }).click()
       await card.locator('li[data-phase="live"]').waitFor()
-      expect(await card.locator('li strong').innerText(), 'its key was on the disk').toBe(name)
+      expect(await card.locator('li strong').innerText(), 'the restarted node must reuse its stored key').toBe(name)
       await stopFurther()
     }))
 })

@@ -68,7 +68,7 @@ async function visit(path = '', context?: BrowserContext): Promise<Page> {
 }
 
 const joinButton = (page: Page) => page.getByRole('button', { name: 'Take part' })
-const liveStatus = (page: Page, what = 'a live node') => waitForStatus(page, what, each => each !== null && each.agentId !== '', JOIN_MS)
+const liveStatus = (page: Page, what = 'a running node') => waitForStatus(page, what, each => each !== null && each.agentId !== '', JOIN_MS)
 
 async function visitAsNode(context?: BrowserContext): Promise<Page> {
   const page = await visit('', context)
@@ -93,12 +93,12 @@ async function tabTo(page: Page, what: string, found: (focused: { text: string; 
     const focused = await page.evaluate(() => ({ text: document.activeElement?.textContent ?? '', href: document.activeElement?.getAttribute('href') ?? '' }))
     if (found(focused)) return
   }
-  throw new Error(`${TABS_MAX} Tabs do not reach ${what}`)
+  throw new Error(`Pressing Tab ${TABS_MAX} times did not reach ${what}.`)
 }
 
 const headingInFocus = (page: Page, text: RegExp) =>
   waitFor(
-    `the focus on ${text}`,
+    `focus on a heading that matches ${text}`,
     () => page.evaluate(() => (document.activeElement?.tagName === 'H1' ? document.activeElement.textContent : '')),
     found => text.test(found ?? ''),
     SOON_MS
@@ -131,7 +131,7 @@ const deleteDatabases = () =>
           new Promise<void>((resolve, reject) => {
             const request = indexedDB.deleteDatabase(name!)
             request.onsuccess = () => resolve()
-            request.onerror = () => reject(new Error(`${name} is not deleted`))
+            request.onerror = () => reject(new Error(`Could not delete the database ${name}.`))
           })
       )
     )
@@ -145,7 +145,7 @@ describe('one visitor', () => {
   let main: Page
 
   it('sees the simulation finalise a block within two intervals, with no node addressed as "you"', () =>
-    report('simulation moves', async () => {
+    report('simulation runs', async () => {
       const page = (visitor = await visit())
       const before = await waitFor(
         'a final block on arrival',
@@ -154,7 +154,7 @@ describe('one visitor', () => {
         SIM_INTERVAL_MS
       )
       await waitFor(
-        'a further final block',
+        'another final block',
         () => shownFinalHeight(page),
         height => height > before,
         2 * SIM_INTERVAL_MS
@@ -185,7 +185,7 @@ describe('one visitor', () => {
       const page = visitor
       const told = (words: RegExp) =>
         waitFor(
-          `a winner in the words ${words}`,
+          `a winner explanation that matches ${words}`,
           () => page.getByRole('region', { name: 'Why it won' }).innerText(),
           text => words.test(text),
           JOIN_MS
@@ -194,7 +194,7 @@ describe('one visitor', () => {
       await page.getByRole('radio', { name: 'Midnight' }).focus()
       for (const [family, words] of [
         ['Spacetime', /proof/],
-        ['Vision', /drawn|as backup/],
+        ['Vision', /as the leader|in the draw|as a backup/],
         ['Chaos', /turn/]
       ] as const) {
         await page.keyboard.press('ArrowRight')
@@ -204,11 +204,11 @@ describe('one visitor', () => {
       await page.reload()
       await told(/turn/)
       await page.keyboard.press('1')
-      await page.getByRole('heading', { name: 'Whose turn is it?' }).waitFor()
+      await page.getByRole('heading', { name: 'Proposers take turns. Who is next?' }).waitFor()
       await page.keyboard.press('0')
       await page.getByRole('radio', { name: 'Midnight' }).check({ force: true })
       await page.getByLabel('Mode').selectOption({ label: 'leader alone' })
-      await told(/leader|stepped in/)
+      await told(/as the leader|took over .* ranked higher/)
       await showScreen(page, '#/')
     }))
 
@@ -222,14 +222,14 @@ describe('one visitor', () => {
       console.log(`own block on screen ${seconds.toFixed(1)} s after the tap (blocks every ${server.intervalMs! / 1000} s)`)
       const why = page.getByRole('region', { name: 'Why it won' })
       await waitFor(
-        'a sentence that says why',
+        'an explanation of the winner',
         () => why.innerText(),
-        text => /smallest ticket|won from behind|only one in line/.test(text),
+        text => /smallest ticket|won because|only proposer/.test(text),
         SOON_MS
       )
       const steps = page.getByRole('region', { name: 'Your first steps' })
       await waitFor(
-        'the decision about the own block',
+        'the outcome of this node’s first block',
         () => steps.innerText(),
         text => /Registered in block\s+#\d+/.test(text) && /you were \w+/.test(text),
         SOON_MS
@@ -288,13 +288,13 @@ describe('one visitor', () => {
       const text = await page.locator('main').innerText()
       expect(text).toContain(`registers as ${name}`)
       expect(text).toMatch(/Finalisation: (1 of 1 vote|\d+ of \d+ votes)\n/)
-      expect(text).not.toContain('No quorum has voted for this block')
+      expect(text).not.toContain('Your node has not seen a quorum of votes for this block')
       expect(text).toMatch(/State root\s+[0-9a-f]{64}/)
       expect(text).toMatch(/Transactions root\s+[0-9a-f]{64}/)
       await showScreen(page, '#/chain')
-      await page.getByLabel('Find a block').fill('no such maker')
+      await page.getByLabel('Find a block').fill('no such proposer')
       await page.getByRole('button', { name: 'Find', exact: true }).click()
-      await page.getByText('No block here matches “no such maker”').waitFor()
+      await page.getByText('No block here matches “no such proposer”').waitFor()
     }))
 
   it('gets no axe violations or horizontal scrolling on any screen, in both themes at 1280, 390 and 320 px', () =>
@@ -307,10 +307,10 @@ describe('one visitor', () => {
         height => height > 0,
         JOIN_MS
       )
-      found.push(...(await audit(watching, 'Now, simulation')))
+      found.push(...(await audit(watching, 'Live, simulation')))
       await showScreen(watching, '#/experiment')
       await watching.getByRole('radio', { name: 'Midnight' }).waitFor()
-      found.push(...(await audit(watching, 'Experiment')))
+      found.push(...(await audit(watching, 'Practice room')))
       await showScreen(watching, `#/room/${'ab'.repeat(32)}`)
       await watching.getByRole('heading', { name: 'Join a room' }).waitFor()
       found.push(...(await audit(watching, 'Room')))
@@ -318,7 +318,7 @@ describe('one visitor', () => {
       const page = main
       await showScreen(page, '#/')
       await page.locator('[data-mine="true"]').first().waitFor()
-      found.push(...(await audit(page, 'Now, live')))
+      found.push(...(await audit(page, 'Live, joined')))
       await page.keyboard.press('?')
       await page.getByRole('dialog', { name: 'Help' }).waitFor()
       found.push(...(await audit(page, 'Help')))
@@ -330,7 +330,7 @@ describe('one visitor', () => {
       await page.getByRole('heading', { name: 'Block #1' }).waitFor()
       found.push(...(await audit(page, 'Block')))
       await showScreen(page, '#/miner')
-      await page.getByRole('region', { name: 'Who made the last blocks' }).waitFor()
+      await page.getByRole('region', { name: 'Who proposed the recent blocks' }).waitFor()
       found.push(...(await audit(page, 'Turns')))
       await showScreen(page, '#/memes')
       await page.getByTestId('recipe-id').waitFor()
@@ -350,10 +350,10 @@ describe('one visitor', () => {
         .waitFor()
       found.push(...(await audit(page, 'Allies')))
       await showScreen(page, '#/learn')
-      await page.getByRole('region', { name: 'What a liar can do' }).waitFor()
+      await page.getByRole('region', { name: 'What a Byzantine node can do' }).waitFor()
       found.push(...(await audit(page, 'Concepts')))
       await showScreen(page, '#/learn/messages/announce')
-      await page.getByRole('heading', { name: 'A real one, byte by byte' }).waitFor()
+      await page.getByRole('heading', { name: 'A real example, byte by byte' }).waitFor()
       found.push(...(await audit(page, 'Message')))
       await showScreen(page, '#/node')
       await page.getByRole('region', { name: 'Health' }).waitFor()
@@ -385,7 +385,7 @@ describe('one visitor', () => {
           .exec(await health.innerText())
           ?.slice(1)
           .map(Number) ?? [0, 0]
-      const [worker, own] = await waitFor("the page's own gap", gaps, ([, each]) => each! >= BLOCKED_MS * 0.8, SOON_MS)
+      const [worker, own] = await waitFor('the page’s pause to be reported', gaps, ([, each]) => each! >= BLOCKED_MS * 0.8, SOON_MS)
       console.log(`longest pause with the page blocked for ${BLOCKED_MS} ms: worker ${worker} ms, page ${own} ms`)
       expect(worker!).toBeLessThan(own! / 2)
     }))
@@ -393,16 +393,16 @@ describe('one visitor', () => {
   it('keeps its identity and chain across a reload, and gets a new identity after storage is cleared', () =>
     report('refresh and wipe', async () => {
       const page = main
-      const before = await waitForStatus(page, 'a member with blocks', each => each.reasonCode === 'eligible' && each.finalHeight > 3, SOON_MS)
+      const before = await waitForStatus(page, 'an eligible member with several final blocks', each => each.reasonCode === 'eligible' && each.finalHeight > 3, SOON_MS)
       await page.reload()
       const atTip = (each: NodeStatus | null) => each !== null && each.agentId !== '' && each.finalHeight >= before.finalHeight
-      const after = await waitForStatus(page, 'the tip again', atTip, JOIN_MS)
+      const after = await waitForStatus(page, 'the node to reach its previous height', atTip, JOIN_MS)
       expect(after.agentId).toBe(before.agentId)
 
       await page.goto(`${server.url}/healthz`)
       await page.evaluate(deleteDatabases)
       await page.goto(`${server.url}/`)
-      const fresh = await waitForStatus(page, 'a new agent at the tip', atTip, JOIN_MS)
+      const fresh = await waitForStatus(page, 'a new agent at the previous height', atTip, JOIN_MS)
       expect(fresh.agentId).not.toBe(before.agentId)
       expect(fresh.networkId).toBe(before.networkId)
     }))
@@ -420,7 +420,7 @@ describe('an agent’s key', () => {
       const key = await readFile(await download.path(), 'utf8')
 
       await page.getByRole('button', { name: 'Erase this agent' }).click()
-      await page.getByRole('button', { name: 'Erase for good' }).click()
+      await page.getByRole('button', { name: 'Erase permanently' }).click()
       await showScreen(page, '#/')
       await joinButton(page).click()
       const second = await liveStatus(page)
@@ -446,22 +446,22 @@ describe('an agent’s key', () => {
       }
       const file = dialog.getByLabel('or a key file')
       await file.setInputFiles({ name: 'good.json', mimeType: 'application/json', buffer: Buffer.from(key) })
-      await waitFor('the key of the file', () => dialog.getByLabel('Key text').inputValue(), Boolean, SOON_MS)
+      await waitFor('the file’s key in the text field', () => dialog.getByLabel('Key text').inputValue(), Boolean, SOON_MS)
       await file.setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer: Buffer.from(key.replace('"name": "', '"name": "Zoë '), 'latin1') })
       await dialog.getByText('old.json is saved in an old encoding').waitFor()
-      expect(await dialog.getByLabel('Key text').inputValue(), 'the refused file left the one before it in place').toBe('')
+      expect(await dialog.getByLabel('Key text').inputValue(), 'a rejected file must clear the previous file’s key').toBe('')
       await dialog.getByLabel('Key text').fill(`Here it is:\n\`\`\`\n${key}\n\`\`\``)
       await dialog.getByRole('button', { name: 'Replace the key' }).click()
       await dialog.getByText(second.agentId.slice(0, 20)).waitFor()
       await dialog.getByRole('button', { name: 'Restart the node' }).click()
-      await waitForStatus(page, 'the first agent again', each => each?.agentId === first.agentId, JOIN_MS)
+      await waitForStatus(page, 'the first agent to be restored', each => each?.agentId === first.agentId, JOIN_MS)
       const made = () =>
         page.evaluate(async () => {
           const { finalHeight, name } = (await window.quorumble!.status())!
           const block = await window.quorumble!.block(finalHeight)
           return block.ok && (block.value as unknown as { proposerName: string }).proposerName === name
         })
-      await waitFor('a final block of its own', made, Boolean, JOIN_MS)
+      await waitFor('a final block from the restored agent', made, Boolean, JOIN_MS)
     }))
 })
 
@@ -483,15 +483,15 @@ describe('several tabs', () => {
       await choice.selectOption({ label: option.find(each => each.startsWith(to!.name))! })
       await giver.getByLabel('Amount').fill('nothing')
       await giver.getByRole('button', { name: 'Send' }).click()
-      await giver.getByText('The amount is a number above zero').waitFor()
+      await giver.getByText('Enter an amount above zero').waitFor()
       await giver.getByLabel('Amount').fill('1,000')
       await giver.getByRole('button', { name: 'Send' }).click()
-      await giver.getByText('“1,000” can mean 1000 or 1.').waitFor()
+      await giver.getByText('“1,000” could mean 1000 or 1.').waitFor()
       await giver.getByLabel('Amount').fill('2.5')
       await giver.getByRole('button', { name: 'Send' }).click()
       await giver.getByText(`Sent to the network: 2.5 to ${to!.name}`).waitFor()
       const sentence = `${from!.name} sends 2.5 to ${to!.name}`
-      await waitFor(`"${sentence}" final in the taker's tab`, () => finalTransaction(taker, sentence, from!.finalHeight), Boolean, SOON_MS)
+      await waitFor(`"${sentence}" to become final in the recipient’s tab`, () => finalTransaction(taker, sentence, from!.finalHeight), Boolean, SOON_MS)
 
       await showScreen(giver, '#/')
       await giver.getByRole('button', { name: 'Invite' }).first().click()
@@ -499,7 +499,7 @@ describe('several tabs', () => {
       const guest = await openPage(await newContext(), link)
       pages.push(guest)
       await guest.getByRole('button', { name: /^Join as / }).click()
-      const joined = await liveStatus(guest, 'the guest in the room')
+      const joined = await liveStatus(guest, 'the guest to join the room')
       expect(joined.networkId).toBe(from!.networkId)
     }))
 })

@@ -50,7 +50,7 @@ describe('a conflict', () => {
       const { name } = await status(twoFaced)
       const conflicts = (page: Page) => page.getByRole('region', { name: 'Conflicts' })
       for (const page of pages) await showScreen(page, '#/alliances')
-      await conflicts(twoFaced).getByText('No conflict in this room').waitFor()
+      await conflicts(twoFaced).getByText('There are no conflicts in this room').waitFor()
 
       // The accused joins two mutually exclusive alliances. Each partner signs in good faith.
       for (const other of [judge, bringer]) {
@@ -69,9 +69,9 @@ describe('a conflict', () => {
       const fact = conflicts(bringer).getByRole('button', { name: `Dispute: ${name}` })
       await fact.waitFor()
       await fact.press('Enter')
-      const dialog = bringer.getByRole('dialog', { name: 'Bring it before the room?' })
-      expect(await dialog.innerText()).toContain('nothing that is final comes back')
-      await dialog.getByRole('button', { name: 'Bring it before the room' }).press('Enter')
+      const dialog = bringer.getByRole('dialog', { name: 'Open a dispute?' })
+      expect(await dialog.innerText()).toContain('final blocks are never reversed')
+      await dialog.getByRole('button', { name: 'Open the dispute' }).press('Enter')
 
       const card = (page: Page, decided: boolean) => conflicts(page).locator(`[data-conflict][data-decided="${decided}"]`)
       for (const page of [judge, bringer]) {
@@ -81,24 +81,24 @@ describe('a conflict', () => {
         await card(page, false)
           .getByRole('radio', { name: /Keep the first/ })
           .press('Space')
-        await card(page, false).getByRole('button', { name: 'Say it' }).press('Enter')
+        await card(page, false).getByRole('button', { name: 'Submit' }).press('Enter')
       }
-      await card(twoFaced, false).getByText('It is about you, and nobody judges oneself.').waitFor()
+      await card(twoFaced, false).getByText('This dispute is about you, so you cannot give an opinion.').waitFor()
       expect(await card(twoFaced, false).getByRole('radio').count()).toBe(0)
 
       await card(twoFaced, true)
-        .getByText(/“Keep the first” has 2 of 2, more than half/)
+        .getByText(/“Keep the first” has more than half of the weight \(2 of 2\)/)
         .waitFor()
-      expect(await card(twoFaced, true).innerText()).toContain(`The second alliance ends, as broken by ${name}`)
+      expect(await card(twoFaced, true).innerText()).toContain(`The second alliance ends, and ${name} pays the penalty for breaking it`)
       await twoFaced.locator('[data-alliance][data-status="broken"]').waitFor()
       expect(await twoFaced.locator('[data-alliance][data-status="active"]').count()).toBe(1)
 
       const { height } = await status(twoFaced)
-      await waitForStatus(twoFaced, 'the outcome in a state with a certificate', each => each.finalHeight > height, SOON_MS)
+      await waitForStatus(twoFaced, 'the outcome to be in a final state', each => each.finalHeight > height, SOON_MS)
       await card(twoFaced, true)
         .getByRole('link', { name: /this conflict/ })
         .click()
-      await twoFaced.getByRole('heading', { name: 'This holds' }).waitFor()
+      await twoFaced.getByRole('heading', { name: 'This proof is valid' }).waitFor()
     }))
 })
 

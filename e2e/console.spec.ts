@@ -35,6 +35,6 @@ it('runs every example in docs/CONSOLE.md without a failed call', () =>
         return answers.filter(answer => (answer as { ok?: boolean } | null)?.ok === false)
       }, example)
       expect(refused, example).toEqual([])
-      if (i === 0) await waitForStatus(tab, 'its first blocks', each => each.finalHeight >= 3, FIRST_BLOCKS_MS)
+      if (i === 0) await waitForStatus(tab, 'the first final blocks', each => each.finalHeight >= 3, FIRST_BLOCKS_MS)
     }
   }))

@@ -52,7 +52,7 @@ class Keys implements Hands {
       if (await goal.evaluate(element => element === document.activeElement)) return
       await this.page.keyboard.press('Tab')
     }
-    throw new Error(`Tab never came to ${goal.toString()}`)
+    throw new Error(`The Tab key never reached ${goal.toString()}.`)
   }
 
   async press(name: string | RegExp, role: 'button' | 'link' | 'radio' = 'button'): Promise<void> {
@@ -148,13 +148,13 @@ const solved = (page: Page): Promise<boolean> =>
  * @returns whether the level is solved
  */
 async function tries(hands: Hands, name: string, key: string): Promise<boolean> {
-  const done = hands.page.getByRole('list', { name: 'What you have done' }).getByRole('listitem')
+  const done = hands.page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem')
   const before = await done.count()
   await hands.act(name, key)
   if (await solved(hands.page)) return true
   await hands.undo()
   await waitFor(
-    'the run as it was',
+    'the action to be undone',
     () => done.count(),
     count => count === before,
     JUDGED_MS
@@ -188,43 +188,43 @@ async function lookFor(hands: Hands): Promise<void> {
 /** A solution for each level, in level order. */
 const WAYS: Record<string, (hands: Hands) => Promise<void>> = {
   fourthVote: async hands => {
-    for (let steps = 0; steps < 40 && !(await hands.page.getByText('✓ Solved').isVisible()); steps++) await hands.press('One step on')
+    for (let steps = 0; steps < 40 && !(await hands.page.getByText('✓ Solved').isVisible()); steps++) await hands.press('One step forward')
   },
   lastToKnow: lookFor,
-  costlyLoss: hands => tryVotes(hands, /vote\n[^]*It arrives/, 'Lose it', 'd'),
-  freeLoss: hands => tryVotes(hands, /vote\n[^]*It arrives/, 'Lose it', 'd'),
+  costlyLoss: hands => tryVotes(hands, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
+  freeLoss: hands => tryVotes(hands, /vote\n[^]*This message arrives/, 'Drop it', 'd'),
   inTime: async hands => {
     await hands.choose(3)
-    await hands.act('Bring it back', 'o')
+    await hands.act('Restart it', 'o')
   },
-  oneMove: hands => hands.press('Tear the room'),
+  oneMove: hands => hands.press('Partition'),
   fewestOut: async hands => {
     for (const node of [0, 1]) {
       await hands.choose(node)
-      await hands.act('Knock it out', 'o')
+      await hands.act('Crash it', 'o')
     }
   },
   oneHalf: async hands => {
     await hands.choose(0)
-    await hands.act('Tear it off', 't')
+    await hands.act('Isolate it', 't')
   },
-  stolenTurn: hands => tryNodes(hands, 'Tear it off', 't'),
-  twoTruths: hands => tryNodes(hands, 'Two blocks', 'x'),
+  stolenTurn: hands => tryNodes(hands, 'Isolate it', 't'),
+  twoTruths: hands => tryNodes(hands, 'Equivocate', 'x'),
   repair: async hands => {
-    await hands.press('Join the halves')
+    await hands.press('Reconnect')
     await hands.choose(2)
-    await hands.act('Bring it back', 'o')
+    await hands.act('Restart it', 'o')
   },
-  sentTwice: hands => tryVotes(hands, /vote\n[^]*to (?!Wren)[^]*It never arrives/, 'Send it twice', '2'),
+  sentTwice: hands => tryVotes(hands, /vote\n[^]*Sent to (?!Wren)[^]*This message never arrives/, 'Send it twice', '2'),
   liar: lookFor,
   slowLink: async hands => {
     await hands.choose(2)
-    await hands.act('Let it run again', 's')
+    await hands.act('Normal speed', 's')
   },
   fewBack: async hands => {
     for (const node of [0, 1]) {
       await hands.choose(node)
-      await hands.act('Bring it back', 'o')
+      await hands.act('Restart it', 'o')
     }
   },
   fewMessages: hands => hands.press(/^Chaos/, 'radio'),
@@ -239,10 +239,10 @@ const WAYS: Record<string, (hands: Hands) => Promise<void>> = {
   twoFinals: async hands => {
     for (const node of [2, 3]) {
       await hands.choose(node)
-      await hands.act('Two blocks', 'x')
+      await hands.act('Equivocate', 'x')
     }
     await hands.choose(0)
-    await hands.act('Tear it off', 't')
+    await hands.act('Isolate it', 't')
   }
 }
 
@@ -275,7 +275,7 @@ describe('the lab’s levels and lessons', () => {
 
   const both = <T>(things: readonly T[]): [T, string][] =>
     things.flatMap((thing): [T, string][] => [
-      [thing, 'by keys'],
+      [thing, 'by keyboard'],
       [thing, 'by touch']
     ])
   const levels = both(Object.keys(WAYS).map((name, i) => `${i + 1}, ${name}`))
@@ -293,7 +293,7 @@ describe('the lab’s levels and lessons', () => {
       }
       await WAYS[name]!(hands)
       await page.getByText('✓ Solved').waitFor()
-      if (right !== undefined) await page.getByText(by === 'by touch' ? 'That is how it went.' : 'It went otherwise.').waitFor()
+      if (right !== undefined) await page.getByText(by === 'by touch' ? 'That is correct.' : 'That is not what happened.').waitFor()
       expect(await audit(page, `level ${title}`)).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
     })
@@ -308,13 +308,13 @@ describe('the lab’s levels and lessons', () => {
       await open.first().waitFor()
       const first = await nameOf(open.first())
       await hands.press(first, 'radio')
-      await hands.press('Let it run')
+      await hands.press('Run the simulation')
       await page.getByRole('heading', { name: 'What happened' }).waitFor()
       expect(await audit(page, `lesson ${title}`)).toEqual([])
       await open.first().waitFor()
       const last = await nameOf(open.last())
       await hands.press(last, 'radio')
-      await hands.press('Let it run')
+      await hands.press('Run the simulation')
       await page.getByRole('heading', { name: 'What happened' }).nth(1).waitFor()
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
       await hands.press('All lessons', 'link')

@@ -83,9 +83,9 @@ class Room {
    */
   async allTakePart(family: string): Promise<void> {
     for (const page of this.pages) {
-      await waitForStatus(page, 'everybody in the set', each => each.quorum.validators === TABS + 1, CHAIN_MS)
+      await waitForStatus(page, 'all nodes in the validator set', each => each.quorum.validators === TABS + 1, CHAIN_MS)
       await waitFor(
-        'a tab that may make blocks',
+        'the tab to be eligible to propose',
         () => page.evaluate(() => window.quorumble!.mining()),
         told => told?.in_pool === true && (family !== 'spacetime' || told.current_winner === null),
         CHAIN_MS
@@ -107,9 +107,9 @@ class Room {
     for (const other of others) expect(other).toEqual(first)
     for (const each of first!) expect(each.rules).toMatchObject({ family, ...(mode === undefined ? {} : { mode }) })
     const makers = new Set(first!.map(({ proposer }) => proposer))
-    console.log(`${rules}: ${COMPARED} blocks from height ${from + 1} on, by ${makers.size} of ${TABS + 1}`)
+    console.log(`${rules}: ${COMPARED} blocks from height ${from + 1}, proposed by ${makers.size} of ${TABS + 1} nodes`)
     // In firstToQuorum the fastest block wins, so the server may beat four busy tabs every time.
-    if (rules !== 'midnight:firstToQuorum') expect(makers.size, 'not the server alone').toBeGreaterThan(1)
+    if (rules !== 'midnight:firstToQuorum') expect(makers.size, 'more than one node must win blocks').toBeGreaterThan(1)
   }
 
   /** Stops the room and checks that replaying the server's recording gives identical results. */
@@ -118,7 +118,7 @@ class Room {
     await this.#leave()
     await this.server.kill('SIGTERM')
     const { stdout } = await run(process.execPath, [await programFile('server'), '--data', this.server.dataDir, '--relive', this.life])
-    expect(stdout).toMatch(/^\d+ steps lived again, and every one came out the same/)
+    expect(stdout).toMatch(/^\d+ steps replayed, and all of them match the recording/)
     expect(Number(/Final block #(\d+)/.exec(stdout)?.[1])).toBeGreaterThanOrEqual(seen.finalHeight)
   }
 
@@ -169,13 +169,13 @@ describe.each(ROOMS)('a room that starts with %s and switches to %s', (...rules)
         const [family, mode] = each.split(':')
         room.server.changeRules(written(each))
         for (const page of room.pages)
-          await waitForStatus(page, `the rules of ${each}`, now => now.family === family && (mode === undefined || now.mode === mode), CHAIN_MS)
+          await waitForStatus(page, `the switch to ${each}`, now => now.family === family && (mode === undefined || now.mode === mode), CHAIN_MS)
       }
       await room.compare(each)
     })
   )
 
-  it('replays the server’s recording with identical results', () => report('relive', () => room.relive()))
+  it('replays the server’s recording with identical results', () => report('replay', () => room.relive()))
 })
 
 describe('simulator determinism', () => {

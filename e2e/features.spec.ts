@@ -93,7 +93,7 @@ describe('the page', () => {
     await new Promise(resolve => course.listen(0, '127.0.0.1', resolve))
     try {
       const page = await openPage(await newContext(), `http://localhost:${course.address().port}/`)
-      await page.frameLocator('iframe').getByRole('button', { name: 'Let it run' }).waitFor()
+      await page.frameLocator('iframe').getByRole('button', { name: 'Run the simulation' }).waitFor()
       expect(uncaught(page)).toEqual([])
     } finally {
       course.close()
@@ -111,7 +111,7 @@ describe('the page', () => {
       input.files = picked.files
       input.dispatchEvent(new Event('change', { bubbles: true }))
     })
-    const outcome = page.locator('.own').getByText('re-encoded here').or(page.locator('.own').getByRole('alert'))
+    const outcome = page.locator('.own').getByText('after compression on this device').or(page.locator('.own').getByRole('alert'))
     expect(await outcome.innerText()).toContain('1024 × 1024')
   })
 })
@@ -155,7 +155,7 @@ describe('a class', () => {
     const wall = await open('#/class')
     await wall.locator('.wall').waitFor()
     const student = await open('')
-    await student.getByLabel('Your name on the wall').fill('Anna')
+    await student.getByLabel('Your name, shown to the class').fill('Anna')
     await student.getByRole('button', { name: /^Join as/ }).click()
     for (const page of [wall, student]) {
       await waitFor('a wake lock request', () => page.evaluate(() => window.askedForWakeLock), Boolean, SOON_MS)

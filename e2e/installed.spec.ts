@@ -55,7 +55,7 @@ describe('the installed package', () => {
       )
       expect(await installed.command('--version')).toMatchObject({ code: 0, output: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) })
       expect(await installed.command('--help')).toMatchObject({ code: 0, output: expect.stringContaining('quorumble sim') })
-      expect(await installed.command('serv')).toMatchObject({ code: 1, output: 'There is no command "serv". Run "quorumble --help" for what there is.\n' })
+      expect(await installed.command('serv')).toMatchObject({ code: 1, output: 'Unknown command "serv". Run "quorumble --help" for the list of commands.\n' })
       expect(await installed.command('--prot', '9000')).toMatchObject({
         code: 1,
         output: 'Unknown option \'--prot\'. Run "quorumble --help" for the options.\n'

@@ -17,11 +17,11 @@ const NEW = 'battery staple'
 
 async function putUnder(page: Page, passphrase: string): Promise<void> {
   await showScreen(page, '#/node')
-  await page.getByRole('button', { name: 'Put under a passphrase' }).click()
+  await page.getByRole('button', { name: 'Add a passphrase' }).click()
   await page.getByLabel('New passphrase').fill(passphrase)
-  await page.getByLabel('The same once more').fill(passphrase)
+  await page.getByLabel('Repeat the passphrase').fill(passphrase)
   await page.getByRole('button', { name: 'Set the passphrase' }).click()
-  await page.getByText('Under a passphrase', { exact: true }).waitFor()
+  await page.getByText('Encrypted with a passphrase', { exact: true }).waitFor()
 }
 
 const prompt = (page: Page) => page.getByLabel('Passphrase', { exact: true })
@@ -47,7 +47,7 @@ describe.concurrent('a passphrase-protected key', () => {
       const { secretKey } = JSON.parse(exported.value) as { secretKey: string }
       expect(await keyOnDisk(page, networkId, 0)).toContain(secretKey)
       await putUnder(page, OLD)
-      await page.getByText('under a passphrase, which each start asks for').waitFor()
+      await page.getByText('You enter its passphrase each time the node starts').waitFor()
       expect(await keyOnDisk(page, networkId, 0)).not.toContain(secretKey)
 
       const second = await joinTab(context, url, 'unseen')
@@ -59,9 +59,9 @@ describe.concurrent('a passphrase-protected key', () => {
       await unlock(page, 'wrong horse')
       await page.getByRole('alert').getByText('This is not the passphrase').waitFor()
       await unlock(page, OLD)
-      const back = await waitForStatus(page, 'the agent again', each => each.agentId === agentId, PATIENCE_MS)
+      const back = await waitForStatus(page, 'the unlocked agent', each => each.agentId === agentId, PATIENCE_MS)
       // New final blocks show that the node can vote with the unlocked key.
-      await waitForStatus(page, 'blocks by it', each => each.finalHeight > back.finalHeight + 1, PATIENCE_MS)
+      await waitForStatus(page, 'new final blocks', each => each.finalHeight > back.finalHeight + 1, PATIENCE_MS)
       // Restarting the node, as a role change does, reuses the passphrase that this tab already
       // has.
       await page.evaluate(() => window.quorumble!.restart())
@@ -70,7 +70,7 @@ describe.concurrent('a passphrase-protected key', () => {
   })
 
   it('unlocks with the old or the new passphrase after a crash during a passphrase change', async () => {
-    await visit('crash in a change', async ({ url, context, pages }) => {
+    await visit('crash during a passphrase change', async ({ url, context, pages }) => {
       pages.push(await openPage(context, url))
       const { agentId } = await join(pages[0]!)
       let known = OLD
@@ -86,7 +86,7 @@ describe.concurrent('a passphrase-protected key', () => {
         await prompt(pages[0]).waitFor()
         await unlock(pages[0], next)
         const refused = pages[0].getByRole('alert').getByText('This is not the passphrase')
-        const opened = waitForStatus(pages[0], 'a node', each => each.agentId !== '', PATIENCE_MS).then(() => true)
+        const opened = waitForStatus(pages[0], 'a running node', each => each.agentId !== '', PATIENCE_MS).then(() => true)
         const changed = await Promise.race([opened, refused.waitFor().then(() => false)])
         if (changed) known = next
         else await unlock(pages[0], known)
@@ -106,11 +106,11 @@ describe.concurrent('a passphrase-protected key', () => {
         await page.reload()
         await prompt(page).waitFor()
         expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
-        await page.getByRole('button', { name: 'I do not know it' }).click()
-        await page.getByRole('button', { name: /^Erase .* and begin anew$/ }).click()
+        await page.getByRole('button', { name: 'I forgot the passphrase' }).click()
+        await page.getByRole('button', { name: /^Erase .* and start again$/ }).click()
         const anew = await waitForStatus(page, 'a new agent', each => each.agentId !== '' && each.agentId !== agentId, PATIENCE_MS)
         await page.reload()
-        await waitForStatus(page, 'the new agent, without being asked', each => each.agentId === anew.agentId, PATIENCE_MS)
+        await waitForStatus(page, 'the new agent to start without a passphrase prompt', each => each.agentId === anew.agentId, PATIENCE_MS)
       },
       PHONE
     )

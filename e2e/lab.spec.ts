@@ -44,7 +44,7 @@ async function visit(hash: string, phone = false): Promise<Page> {
 const heading = (page: Page) => page.getByRole('heading', { level: 1 })
 const digest = async (page: Page): Promise<string> => {
   await page.getByRole('button', { name: /^Rules:/ }).click()
-  return (await page.getByText('This run in four words').locator('b').textContent())!
+  return (await page.getByText('Fingerprint of this run').locator('b').textContent())!
 }
 
 /** Returns the fingerprint that the simulator's command line prints for the same link. */
@@ -55,37 +55,37 @@ async function wordsInNode(query: string): Promise<string> {
 
 describe('the lab', () => {
   it('can be rewound and given faults with only the keyboard, and shows what a fault changed', () =>
-    report('the lab by keys', async () => {
+    report('the lab by keyboard', async () => {
       const page = await visit('#/lab')
       const first = (await heading(page).textContent())!
       expect(first).toMatch(/votes? for .+ block/)
       await page.keyboard.press('Home')
-      await heading(page).filter({ hasText: 'Everybody waits for the clock.' }).waitFor()
+      await heading(page).filter({ hasText: 'The nodes are waiting for the next round.' }).waitFor()
       for (let block = 0; block < 3; block++) await page.keyboard.press('k')
-      await heading(page).filter({ hasText: 'blocks are on their way' }).waitFor()
+      await heading(page).filter({ hasText: 'blocks are proposed' }).waitFor()
       for (const key of ['n', 'o']) await page.keyboard.press(key)
-      await page.getByText('Moth is out', { exact: false }).first().waitFor()
-      await page.getByText(/^#\d+ is final \d+ ms (later|sooner)\.$/).waitFor()
-      expect(await audit(page, 'the lab with a node out')).toEqual([])
-      await page.getByRole('button', { name: /^\d.*Moth is out$/ }).click()
+      await page.getByText('Moth crashes', { exact: false }).first().waitFor()
+      await page.getByText(/^Block #\d+ becomes final \d+ ms (later|sooner)\.$/).waitFor()
+      expect(await audit(page, 'the lab with a crashed node')).toEqual([])
+      await page.getByRole('button', { name: /^\d.*Moth crashes$/ }).click()
       await page.getByLabel('until').fill('7,5')
       await page.getByLabel('until').press('Tab')
       for (let block = 0; block < 4; block++) await page.keyboard.press('k')
-      await page.getByRole('button', { name: /^Moth, (?!out)/ }).waitFor()
+      await page.getByRole('button', { name: /^Moth, (?!crashed)/ }).waitFor()
       for (let acts = 0; acts < 2; acts++) await page.keyboard.press('Control+z')
-      await page.getByText('Moth is out', { exact: false }).waitFor({ state: 'detached' })
+      await page.getByText('Moth crashes', { exact: false }).waitFor({ state: 'detached' })
       await page.keyboard.press('Escape')
       for (const key of ['.', '.', '.', 'm', 'd']) await page.keyboard.press(key)
-      await page.getByText('It never arrives.', { exact: false }).waitFor()
+      await page.getByText('This message never arrives.', { exact: false }).waitFor()
     }))
 
   it('partitions the network by touch on a phone, and compares all families side by side', () =>
     report('the lab on a phone', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=5000', true)
-      await page.getByRole('button', { name: 'Tear the room' }).tap()
-      await page.getByRole('button', { name: 'Join the halves' }).waitFor()
+      await page.getByRole('button', { name: 'Partition' }).tap()
+      await page.getByRole('button', { name: 'Reconnect' }).waitFor()
       for (let block = 0; block < 2; block++) await page.keyboard.press('k')
-      await heading(page).filter({ hasText: 'The room is torn, and neither half can decide.' }).waitFor()
+      await heading(page).filter({ hasText: 'Network partition: neither side has a quorum.' }).waitFor()
       expect(await audit(page, 'the lab on a phone')).toEqual([])
       expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
       await page.getByRole('button', { name: 'All rules side by side' }).tap()
@@ -94,7 +94,7 @@ describe('the lab', () => {
     }))
 
   it.each([false, true])('does not move the diagram when the headline changes (phone: %s)', phone =>
-    report('the picture of the lab stays', async () => {
+    report('the lab diagram stays in place', async () => {
       const page = await visit('#/lab?r=midnight.lowestHash&n=5&s=7&t=3900&a=split.0-1.5900', phone)
       const [places, lines] = [new Set<number>(), new Set<number>()]
       for (const key of `k${'.'.repeat(60)}k.....`) {
@@ -111,7 +111,7 @@ describe('the lab', () => {
     report('a link to a run', async () => {
       const query = 'r=midnight.lowestHash&n=5&s=5c1&t=6100&a=off.2.4400.9500_lose.vote.3.1.0.0_split.0-1.10000.12000'
       const page = await visit(`#/lab?${query}`)
-      expect(await page.getByRole('list', { name: 'What you have done' }).getByRole('listitem').count()).toBe(3)
+      expect(await page.getByRole('list', { name: 'Faults you have added' }).getByRole('listitem').count()).toBe(3)
       expect(await digest(page)).toBe(await wordsInNode(query))
       // This link includes custom rules, whose code the page loads on demand.
       const own = 'r=chaos&n=4&s=2b&t=4100&a=off.3.4400.6000&j=1const-20rank-3dnode-3d-3enode-2emade'
@@ -120,13 +120,13 @@ describe('the lab', () => {
       expect(await digest(page)).toBe(await wordsInNode(own))
       // Open other links without reloading the page.
       await showScreen(page, '#/lab?r=yesterday&s=1')
-      await page.getByText('there is no family yesterday. What you see is a run without it.', { exact: false }).waitFor()
+      await page.getByText('there is no family yesterday. The run is shown without this change.', { exact: false }).waitFor()
       await showScreen(page, '#/lab?r=chaos&s=1&a=off.1.4500')
-      await page.getByRole('list', { name: 'What you have done' }).getByText('Fern is out').waitFor()
+      await page.getByRole('list', { name: 'Faults you have added' }).getByText('Fern crashes').waitFor()
     }))
 
   it('runs custom rules, reports the line of an error, and compares the rules with the built-in families', () =>
-    report('own rules', async () => {
+    report('custom rules', async () => {
       const page = await visit('#/lab')
       let arrive = (): void => undefined
       const typed = new Promise<void>(resolve => (arrive = resolve))
@@ -137,14 +137,14 @@ describe('the lab', () => {
       await page.getByRole('button', { name: /^Rules:/ }).click()
       await page.getByRole('button', { name: 'Write your own rules' }).click()
       const editor = page.getByRole('textbox', { name: 'Your own rules' })
-      await editor.fill('function rank(node) {\n  return node.nobody.made\n}')
+      await editor.fill('function rank(node) {\n  return node.missing.made\n}')
       // When the code editor loads and replaces the plain text field, it must keep the focus.
       arrive()
       await page.locator('.cm-editor').waitFor()
       await page.keyboard.press('Control+Enter')
       await page.getByRole('alert').filter({ hasText: 'Line 2' }).waitFor()
-      expect(await audit(page, 'own rules that fail')).toEqual([])
-      await page.getByRole('button', { name: 'A cheat' }).click()
+      expect(await audit(page, 'custom rules with an error')).toEqual([])
+      await page.getByRole('button', { name: 'Byzantine node' }).click()
       await page.getByRole('button', { name: 'Run it' }).click()
       await page.getByRole('alert').waitFor({ state: 'detached' })
       await page.getByRole('button', { name: 'Compare', exact: true }).click()
@@ -155,17 +155,17 @@ describe('the lab', () => {
     report('levels of the lab', async () => {
       const page = await visit('#/lab/level/6')
       expect(await audit(page, 'a question')).toEqual([])
-      await page.getByRole('button', { name: 'The three go on' }).click()
-      await page.getByRole('button', { name: 'Tear the room' }).press('Enter')
+      await page.getByRole('button', { name: 'The side with three' }).click()
+      await page.getByRole('button', { name: 'Partition' }).press('Enter')
       await page.getByText('✓ Solved', { exact: false }).waitFor()
-      await page.getByText('You said: The three go on. It went otherwise.').waitFor()
-      expect(await audit(page, 'a level that is solved')).toEqual([])
+      await page.getByText('You predicted: The side with three. That is not what happened.').waitFor()
+      expect(await audit(page, 'a solved level')).toEqual([])
       // Opening a link to a solution shows the level as solved.
       const solution = await visit('#/lab/level/6?r=midnight.lowestHash&n=5&s=7&t=5900&a=split.0-1.5900')
-      await solution.getByRole('button', { name: 'Nobody can decide' }).click()
+      await solution.getByRole('button', { name: 'Neither side' }).click()
       await solution.getByText('✓ Solved', { exact: false }).waitFor()
       await page.getByRole('link', { name: 'Next level' }).press('Enter')
-      await heading(page).filter({ hasText: 'only by knocking nodes out' }).waitFor()
+      await heading(page).filter({ hasText: 'by crashing as few nodes as possible' }).waitFor()
       await page.getByRole('button', { name: 'Two', exact: true }).press('Enter')
       for (const key of ['n', 'o', 'n', 'o']) {
         await page.keyboard.press(key)
@@ -173,15 +173,15 @@ describe('the lab', () => {
       }
       await page.getByText('✓ Solved', { exact: false }).waitFor()
       await page.getByRole('link', { name: 'All levels' }).press('Enter')
-      await page.getByText('2 of 20 are solved', { exact: false }).waitFor()
-      expect(await audit(page, 'the map of the levels')).toEqual([])
+      await page.getByText('You have solved 2 of 20 levels', { exact: false }).waitFor()
+      expect(await audit(page, 'the level map')).toEqual([])
     }))
 
   it('compares all families in a level that asks for the best rules, on a phone', () =>
     report('a level about rules', async () => {
       const page = await visit('#/lab/level/16', true)
-      await page.getByRole('button', { name: 'Everybody makes a block at once' }).tap()
-      await page.getByText(/^Midnight needs \d+\. Chaos needs \d+\.$/).waitFor()
+      await page.getByRole('button', { name: 'All nodes propose at the same time' }).tap()
+      await page.getByText(/^Midnight needs \d+ messages per block, but Chaos needs only \d+\.$/).waitFor()
       await page.locator('label', { hasText: 'Chaos' }).tap()
       await page.getByText('✓ Solved', { exact: false }).waitFor()
     }))
@@ -194,13 +194,13 @@ describe('the lab', () => {
       contexts.push(context)
       const page = await openPage(context, `${host.url}#/lab/lessons`)
       pages.push(page)
-      await page.getByRole('link', { name: /A room falls apart/ }).tap()
+      await page.getByRole('link', { name: /A network partition/ }).tap()
       await page.getByText('Two and three', { exact: true }).tap()
-      await page.getByRole('button', { name: 'Let it run' }).tap()
-      await page.getByText('You said: Two and three. The run says: One and four.').waitFor()
-      expect(await audit(page, 'a lesson that has run')).toEqual([])
+      await page.getByRole('button', { name: 'Run the simulation' }).tap()
+      await page.getByText('You predicted: Two and three. The simulation showed: One and four.').waitFor()
+      expect(await audit(page, 'a lesson with its result')).toEqual([])
       await page.getByText('Two and five', { exact: true }).tap()
-      await page.getByRole('button', { name: 'Let it run' }).tap()
+      await page.getByRole('button', { name: 'Run the simulation' }).tap()
       await page.getByText('You were right.').waitFor()
       await page.getByRole('link', { name: 'All lessons' }).tap()
       await page.getByText('✓ done').waitFor()
@@ -213,13 +213,13 @@ describe('the lab', () => {
       const page = await openPage(context, `${host.url}#/lab/room`)
       pages.push(page)
       await page.getByText('This tab is only watching', { exact: false }).waitFor()
-      expect(await audit(page, 'the past of a tab that is no node')).toEqual([])
+      expect(await audit(page, 'the replay in a tab that is not a node')).toEqual([])
       const broken: string[] = []
       page.on('pageerror', ({ message }) => broken.push(message))
       await join(page)
       // Leave the lab and return through the link on the Chain screen.
       await showScreen(page, '#/chain')
-      await page.getByRole('link', { name: 'Wind back the last minutes' }).press('Enter')
+      await page.getByRole('link', { name: 'Replay the last few minutes' }).press('Enter')
       await heading(page)
         .filter({ hasText: /block #\d+/ })
         .waitFor()
@@ -232,9 +232,9 @@ describe('the lab', () => {
       const me = (await status(page)).name
       await page.getByRole('button', { name: new RegExp(`^${me}, `) }).press('Enter')
       await page.getByRole('heading', { name: `${me}, this tab` }).waitFor()
-      await page.getByRole('link', { name: 'Go on from here as a simulation' }).press('Enter')
+      await page.getByRole('link', { name: 'Continue as a simulation' }).press('Enter')
       // The lab adds nodes to a one-node room to reach its minimum size.
       await page.getByRole('button', { name: new RegExp(`^${me}, `) }).waitFor()
-      await page.getByRole('button', { name: 'Tear the room' }).waitFor()
+      await page.getByRole('button', { name: 'Partition' }).waitFor()
     }))
 })

@@ -70,7 +70,7 @@ describe('visitors who join and leave a room', () => {
     const { finalHeight } = await room()
     const opened = Date.now()
     const page = await visitor()
-    const { reasonCode } = await waitForStatus(page, 'final blocks of the room', status => status.finalHeight >= finalHeight + 2, PAUSE_MS)
+    const { reasonCode } = await waitForStatus(page, 'two new final blocks', status => status.finalHeight >= finalHeight + 2, PAUSE_MS)
     expect(reasonCode).not.toBe('no-quorum')
     return { page, ms: Date.now() - opened }
   }
@@ -99,9 +99,9 @@ describe('visitors who join and leave a room', () => {
   }
 
   it('syncs four simultaneous tabs to a 2,000-block chain within ten seconds and makes them validators, without a pause in finality', () =>
-    report('coming', async () => {
+    report('joining', async () => {
       const welcomes = Promise.all(Array.from({ length: VISITORS }, welcome))
-      const seated = welcomes.then(() => waitFor('four visitors who vote beside the server', room, ({ quorum }) => quorum.validators === VISITORS + 1, SEAT_MS))
+      const seated = welcomes.then(() => waitFor('all four visitors in the validator set', room, ({ quorum }) => quorum.validators === VISITORS + 1, SEAT_MS))
       const gap = await longestGap(seated)
       await seated
       const times = (await welcomes).map(({ ms }) => ms)
@@ -120,7 +120,7 @@ describe('visitors who join and leave a room', () => {
         await leave()
         pauses.push(await goesOn())
       }
-      console.log(`seconds to two final blocks after each: ${pauses.map(pause => pause.toFixed(1)).join(', ')}`)
+      console.log(`seconds to two final blocks after each departure or restart: ${pauses.map(pause => pause.toFixed(1)).join(', ')}`)
       await restartServer()
       const { ms } = await welcome()
       console.log(`seconds from opening the page to two final blocks: ${(ms / 1000).toFixed(1)}`)

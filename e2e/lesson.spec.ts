@@ -51,64 +51,64 @@ describe('a classroom lesson', () => {
       const at = <T>(student: Page, does: () => Promise<T>) => room!.at(student, does)
       const onWall = (what: string, text: string | RegExp, ms?: number) => room!.onWall(what, text, ms)
       for (const [i, name] of NAMES.entries()) await room.enter(name, { phone: i >= PHONES, copy: i === 0 ? elsewhere.url : '' })
-      expect(await onWall('two Annas, told apart', 'Anna 2')).toContain('Anna\n')
-      await room.states('votes', PHONES)
+      expect(await onWall('distinct names for the two Annas', 'Anna 2')).toContain('Anna\n')
+      await room.states('voting', PHONES)
       expect(await audit(teacher, 'teacher')).toEqual([])
 
       await press(teacher, /^Split the room/)
       await press(teacher, 'Ask the class')
       for (const [i, student] of students.entries()) await at(student, () => press(student, new RegExp(OPTIONS[i % OPTIONS.length]!)))
       await onWall('all answers', '6 of 6 have answered')
-      expect(await audit(wall, 'wall, question')).toEqual([])
+      expect(await audit(wall, 'projector, question')).toEqual([])
       await wall.setViewportSize({ width: 1280, height: 720 })
 
       await press(teacher, /^Split the room/)
-      await onWall('the split room', 'Cannot make one final', APART_MS)
+      await onWall('the split room', 'Cannot finalise blocks', APART_MS)
       await waitFor(
-        'blocks of each half',
+        'blocks in each half',
         () => wall.locator('.halves section').evaluateAll(halves => halves.map(half => half.querySelectorAll('ol li:not(.all)').length)),
         counts => counts.length === 2 && counts.every(count => count > 1),
         APART_MS
       )
       const below = await wall.evaluate(() => document.documentElement.scrollHeight - document.documentElement.clientHeight)
-      expect(below, 'all of it is in sight').toBe(0)
-      expect(await audit(wall, 'wall, split')).toEqual([])
+      expect(below, 'the projector view must fit without scrolling').toBe(0)
+      expect(await audit(wall, 'projector, split')).toEqual([])
       const phone = students[PHONES]!
-      await at(phone, () => phone.getByText(/^You are in the (left|right) half: \d of 5 votes/).waitFor())
+      await at(phone, () => phone.getByText(/^You are in the (left|right) half, which has \d of 5 votes/).waitFor())
 
       await press(teacher, 'Back to normal')
-      await onWall('a final block of all', 'final after')
+      await onWall('a final block after the partition heals', 'final after')
       await press(teacher, 'Compare')
-      const said = await onWall('the right answer, read from the chain', /Neither half\s*✓ right/)
-      expect(said).toContain('Neither half could.')
+      const said = await onWall('the correct answer', /Neither half\s*✓ correct/)
+      expect(said).toContain('Neither half finalised a block.')
       await at(phone, async () => {
-        await phone.getByRole('heading', { name: 'Neither half could.' }).waitFor()
+        await phone.getByRole('heading', { name: 'Neither half finalised a block.' }).waitFor()
         expect(await audit(phone, 'student, result')).toEqual([])
       })
       await press(teacher, 'Done')
 
-      await press(teacher, /^Ask for a liar/)
-      await press(teacher, 'Do it now')
+      await press(teacher, /^Byzantine node/)
+      await press(teacher, 'Run it now')
       const liar = students[2]!
-      await at(liar, () => press(liar, 'My node will lie'))
+      await at(liar, () => press(liar, 'I volunteer'))
       const agents = async () => ((await (await fetch(`${server.url}/api/agents`)).json()) as { items: Agent[] }).items
-      await waitFor('a conviction', agents, all => all.some(({ status }) => status === 'penalised'), VOTES_MS)
+      await waitFor('a penalised agent', agents, all => all.some(({ status }) => status === 'penalised'), VOTES_MS)
       await press(teacher, 'Back to normal')
-      await onWall('what became of the liar', 'the liar was found out')
-      await at(liar, () => liar.getByRole('button', { name: 'Come back as a new node' }).waitFor())
+      await onWall('the result of the equivocation', 'the Byzantine node was caught')
+      await at(liar, () => liar.getByRole('button', { name: 'Rejoin as a new node' }).waitFor())
       await press(teacher, 'Done')
 
-      const slider = teacher.getByRole('slider', { name: 'Wind back' })
+      const slider = teacher.getByRole('slider', { name: 'Rewind' })
       await slider.press('Home')
-      await onWall('the class of a while ago', /This was \d+ (s|minutes) ago/)
+      await onWall('the rewound class', /Replay: the class as it was \d+ (s|minutes) ago/)
       await slider.press('End')
-      await onWall('now', /of us are here/)
+      await onWall('now', /students are here/)
       const [file] = await Promise.all([teacher.waitForEvent('download'), press(teacher, 'Save the class as a file')])
       const saved = JSON.parse(await readFile(await file.path(), 'utf8')) as { format: string; frames: unknown[] }
       expect([saved.format, saved.frames.length > 10]).toEqual(['quorumble-class', true])
       const past = await room.visit(`${server.url}/#/class/past`)
       await past.getByLabel('Open a saved class').setInputFiles(await file.path())
-      await past.getByText('This was').waitFor()
+      await past.getByText('Replay: the class as it was').waitFor()
 
       await press(teacher, 'End the class')
       await at(phone, () => phone.getByRole('heading', { name: 'What I did in class' }).waitFor())
@@ -119,6 +119,6 @@ describe('a classroom lesson', () => {
       await look(first)
       await first.getByRole('button', { name: 'Join the new room' }).waitFor({ timeout: patience(VOTES_MS) })
       await press(first, 'Join the new room')
-      await onWall('somebody of the next class', 'One of us is here.', VOTES_MS)
+      await onWall('the first student of the next class', 'One student is here.', VOTES_MS)
     }))
 })

@@ -72,7 +72,7 @@ describe('a light tab', () => {
       const text = await api.prove(asked)
       if (!text.ok) return { balance: null, code: text.code }
       const checked = await api.checkProof(text.value)
-      if (!checked.ok || !checked.value.ok) return { balance: null, code: 'does not hold' }
+      if (!checked.ok || !checked.value.ok) return { balance: null, code: 'invalid-proof' }
       return { balance: String(checked.value.proved.value.balance), code: '' }
     }, subject)
 
@@ -80,19 +80,19 @@ describe('a light tab', () => {
     report('light head', async () => {
       await Promise.all(Array.from({ length: FULL_TABS }, () => joined(desktop, 'unseen')))
       await waitFor(
-        'a committee of four',
+        'four validators',
         () => serverStatus(server.url),
         each => each.quorum.validators >= FULL_TABS + 1,
         SEAT_MS
       )
       light = await joined(phone)
       expect(await lightStatus()).toMatchObject({ role: 'light', eligible: false })
-      const own = await waitFor('a verified head near that of the server', lightStatus, each => each.finalHeight > 0 && each.reasonCode === 'light', JOIN_MS)
+      const own = await waitFor('a verified head close to the server’s', lightStatus, each => each.finalHeight > 0 && each.reasonCode === 'light', JOIN_MS)
       const there = await serverStatus(server.url)
       expect(there.finalHeight - own.finalHeight).toBeLessThan(10)
-      expect(own.reason).toContain('light: does not vote')
+      expect(own.reason).toContain('This light node does not vote')
       await waitFor(
-        'its registration, proved',
+        'a proof of its registration',
         () => proved(light, `agent/${own.publicKey}`),
         each => each.balance === '100000',
         SOON_MS
@@ -117,16 +117,16 @@ describe('a light tab', () => {
       await light.goto(`${server.url}#/chain/block/${finalHeight - 2}`)
       const card = light.getByRole('region', { name: 'Check it without the state' })
       await card.getByRole('button', { name: 'Check this block without the state' }).click()
-      await card.getByText('It holds: from the old root to the new one').waitFor()
+      await card.getByText('The block is valid: executing it turns the previous state root into the new one').waitFor()
       const answer = (await (await fetch(`${server.url}/api/witness/${finalHeight - 2}`)).json()) as { check: { hash: string; newRoot: string; finding: null } }
       expect(answer.check.finding).toBeNull()
       await card.getByText(answer.check.hash).waitFor()
       await card.getByText(answer.check.newRoot).waitFor()
-      await card.getByRole('link', { name: 'its place on the chain' }).click()
-      await light.getByRole('heading', { name: 'This holds' }).waitFor()
+      await card.getByRole('link', { name: 'its position in the chain' }).click()
+      await light.getByRole('heading', { name: 'This proof is valid' }).waitFor()
       // The server rate-limits witness requests, so it may answer `busy` at first.
       const unknown = await waitFor(
-        'an answer about a block that is not there',
+        'a response for an unknown block',
         async () => (await (await fetch(`${server.url}/api/witness/999999999`)).json()) as { code: string },
         each => each.code !== 'busy',
         SOON_MS
@@ -141,7 +141,7 @@ describe('a light tab', () => {
       await sharer!.getByRole('button', { name: 'Invite' }).first().click()
       const dialog = sharer!.getByRole('dialog', { name: 'Invite' })
       await dialog.getByLabel('With a checkpoint').check()
-      await dialog.getByText(/^It names block #\d+/).waitFor()
+      await dialog.getByText(/^The checkpoint is block #\d+/).waitFor()
       const link = await dialog.locator('.link code').innerText()
       await sharer!.keyboard.press('Escape')
       await lookAway(sharer!)
@@ -151,10 +151,10 @@ describe('a light tab', () => {
       const context = await (await sharedBrowser()).newContext(PHONE)
       const guest = await openPage(context, link)
       pages.push(guest)
-      await guest.getByText('It takes the word of whoever gave you the link').waitFor()
+      await guest.getByText('It trusts the sender of the link that the block is final').waitFor()
       await guest.getByRole('button', { name: /^Join as / }).tap()
       const note = guest.getByRole('region', { name: 'Light node' })
-      await note.getByText(`Trust begins at the link’s checkpoint: block #${height} (${hash!.slice(0, 16)}`).waitFor()
+      await note.getByText(`Verification starts at the link’s checkpoint, block #${height} (${hash!.slice(0, 16)}`).waitFor()
       const own = await waitForStatus(guest, 'a head above the checkpoint', each => each.finalHeight > Number(height), SOON_MS)
       const file = await guest.evaluate(async () => {
         const text = await (window.quorumble as unknown as Proving).prove('head')
@@ -165,16 +165,16 @@ describe('a light tab', () => {
       // The tab stores the checkpoint and uses it again after a reload.
       await guest.reload()
       await note.getByText(`block #${height} (${hash!.slice(0, 16)}`).waitFor()
-      expect((await waitForStatus(guest, 'the head it had', each => each.finalHeight >= own.finalHeight, JOIN_MS)).agentId).toBe(own.agentId)
+      expect((await waitForStatus(guest, 'the previous head', each => each.finalHeight >= own.finalHeight, JOIN_MS)).agentId).toBe(own.agentId)
 
       // A link must never replace the chain that the tab already has.
       await guest.goto(`${server.url}#/node`)
       await guest.getByRole('button', { name: 'Stop being a node' }).click()
       await guest.goto(link.replace(hash!, `${hash!.slice(0, -2)}${hash!.endsWith('00') ? '11' : '00'}`))
       await guest.getByRole('button', { name: /^Join as / }).tap()
-      await guest.getByText(`but this tab holds ${hash!.slice(0, 16)}`).waitFor()
+      await guest.getByText(`but this tab has ${hash!.slice(0, 16)}`).waitFor()
       await guest.goto(link.slice(0, -1))
-      await guest.getByText('The checkpoint in this link cannot be read').waitFor()
+      await guest.getByText('The checkpoint in this link is damaged').waitFor()
       expect(await guest.getByRole('link', { name: 'Join without the checkpoint' }).getAttribute('href')).not.toContain('checkpoint')
       await context.close()
     }))
@@ -187,7 +187,7 @@ describe('a light tab', () => {
       const sent = await light.evaluate(target => (window.quorumble as unknown as Proving).submit({ kind: 'transfer', to: target, amount: '1500' }), to)
       expect(sent).toMatchObject({ ok: true })
       await waitFor(
-        'its own balance, proved',
+        'a proof of its new balance',
         () => proved(light, `agent/${key}`),
         each => each.balance === '98500',
         SOON_MS
@@ -197,7 +197,7 @@ describe('a light tab', () => {
       // The light node registers and immediately leaves the validator set. If those land in
       // different blocks, it is a validator for one epoch.
       for (const each of [pages[0]!, pages[1]!])
-        await waitForStatus(each, 'a committee of full nodes', ({ quorum }) => quorum.validators === FULL_TABS + 1, SOON_MS)
+        await waitForStatus(each, 'a validator set of only full nodes', ({ quorum }) => quorum.validators === FULL_TABS + 1, SOON_MS)
     }))
 
   it('produces a proof that can be verified and inspected offline on a static host', () =>
@@ -208,19 +208,19 @@ describe('a light tab', () => {
       pages.push(page)
       await page.getByLabel('Paste a proof file').fill(file)
       await page.getByRole('button', { name: 'Check it' }).click()
-      await page.getByRole('heading', { name: 'This holds' }).waitFor()
+      await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
       // The remaining steps need no network.
       await context.setOffline(true)
       await page.keyboard.press('.')
       await page.getByText(/^Step 2 of/).waitFor()
       await page.getByRole('button', { name: 'Tamper with a byte' }).click()
-      await page.getByRole('heading', { name: 'This does not hold' }).waitFor()
+      await page.getByRole('heading', { name: 'This proof is invalid' }).waitFor()
       await page
-        .getByText(/Step 2 of \d+ is the first that fails/)
+        .getByText(/Verification fails at step 2 of \d+/)
         .first()
         .waitFor()
       await page.getByRole('button', { name: 'Undo' }).click()
-      await page.getByRole('heading', { name: 'This holds' }).waitFor()
+      await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
       await context.close()
       await host.stop()
     }))
@@ -232,7 +232,7 @@ describe('a light tab', () => {
       await light.getByRole('button', { name: 'Vote, too' }).first().click()
       const after = await waitFor('a full node', lightStatus, each => each.role === 'full', JOIN_MS)
       expect(after.agentId).toBe(before.agentId)
-      await waitForStatus(light, 'a seat in the validator set', each => each.validator, SEAT_MS)
+      await waitForStatus(light, 'membership of the validator set', each => each.validator, SEAT_MS)
       const { finalHeight } = await serverStatus(server.url)
       await waitForAgreement([() => status(light), () => status(pages[0]!), () => serverStatus(server.url)], finalHeight + 4, SOON_MS)
       // The page stays subscribed while its node is replaced, which must not cause errors.

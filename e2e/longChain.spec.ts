@@ -56,7 +56,7 @@ describe('a long chain', () => {
       expect(elsewhere).toBeGreaterThanOrEqual(QUORUM)
       expect(here).toBeLessThan(QUORUM)
       await showScreen(tab.page, '#/node')
-      await tab.page.getByText(/by the node, \d+ by its second thread; \d+ more known already/).waitFor()
+      await tab.page.getByText(/by the node, \d+ by its helper thread, and \d+ found in the cache/).waitFor()
     }))
 
   it('is verified by a light tab across four validator set changes in at most 64 KiB, on a first and a repeat visit', () =>
@@ -75,11 +75,11 @@ describe('a long chain', () => {
     report('proof of an old block', async () => {
       const { page } = tab
       await page.goto(`${meter.url}#/proof`)
-      await page.getByLabel('A block by its height').fill(String(OLD_BLOCK))
+      await page.getByLabel('Prove a block by its height').fill(String(OLD_BLOCK))
       await page.getByRole('button', { name: 'Prove it' }).tap()
-      await page.getByRole('heading', { name: 'This holds' }).waitFor()
-      await page.getByText(`Block #${OLD_BLOCK} is on the final chain as of final block #${chain.height}.`).waitFor()
-      await page.getByRole('button', { name: /Up its era/ }).waitFor()
+      await page.getByRole('heading', { name: 'This proof is valid' }).waitFor()
+      await page.getByText(`Block #${OLD_BLOCK} is in the final chain as of final block #${chain.height}.`).waitFor()
+      await page.getByRole('button', { name: /Up the era’s tree/ }).waitFor()
       const file = await page.evaluate(async subject => {
         const api = window.quorumble as unknown as { prove(subject: string): Promise<{ ok: true; value: string } | { ok: false; code: string }> }
         const proved = await api.prove(subject)
@@ -90,6 +90,6 @@ describe('a long chain', () => {
       await page.getByRole('button', { name: 'Another proof' }).tap()
       await page.getByLabel('Paste a proof file').fill(file.replace(/"path": "5"/, '"path": "6"'))
       await page.getByRole('button', { name: 'Check it' }).tap()
-      await page.getByRole('heading', { name: 'This does not hold' }).waitFor()
+      await page.getByRole('heading', { name: 'This proof is invalid' }).waitFor()
     }))
 })

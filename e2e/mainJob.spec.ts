@@ -115,7 +115,7 @@ describe('three tabs and a server', { tags: 'quick' }, () => {
       await using(proposer, () => button(proposer, `Propose to ${name}`).click())
       await using(partner, () => button(partner, 'Accept').click())
       await using(observer, async () => {
-        await observer.getByText('Everybody’s', { exact: true }).click()
+        await observer.getByRole('region', { name: 'Alliances and offers' }).getByText('All', { exact: true }).click()
         expect(await observer.locator('[data-alliance][data-status="active"]').innerText()).toContain(name)
       })
     }))
@@ -190,10 +190,10 @@ describe('the lab', { tags: 'quick' }, () => {
       async ({ url, context, pages }) => {
         const page = await openPage(context, `${url}#/lab?r=midnight.lowestHash&n=5&s=7&t=5000`)
         pages.push(page)
-        await button(page, 'Tear the room').click()
-        await button(page, 'Join the halves').waitFor()
+        await button(page, 'Partition').click()
+        await button(page, 'Reconnect').waitFor()
         for (let block = 0; block < 2; block++) await page.keyboard.press('k')
-        await page.getByRole('heading', { name: 'The room is torn, and neither half can decide.' }).waitFor()
+        await page.getByRole('heading', { name: 'Network partition: neither side has a quorum.' }).waitFor()
         expect(consoleOf(page).filter(line => line.startsWith('uncaught'))).toEqual([])
       },
       { reducedMotion: 'reduce' }

@@ -135,7 +135,7 @@ const report = reporter(
 const recipeId = (page: Page) => page.getByTestId('recipe-id').innerText()
 const progress = (page: Page, what: RegExp) =>
   waitFor(
-    `the progress ${what}`,
+    `the progress message to match ${what}`,
     () => page.getByTestId('progress').innerText(),
     text => what.test(text),
     SOON_MS
@@ -216,8 +216,8 @@ describe('memes', () => {
       const changes: [keys: string[], what: string][] = [
         [['ArrowRight', 'ArrowDown'], 'moves'],
         [['+'], 'grows'],
-        [['Alt+ArrowUp'], 'comes forward'],
-        [['Delete'], 'is gone']
+        [['Alt+ArrowUp'], 'moves forward'],
+        [['Delete'], 'is deleted']
       ]
       let before = await recipeId(page)
       for (const [keys, what] of changes) {
@@ -225,7 +225,7 @@ describe('memes', () => {
         for (const key of keys) await page.keyboard.press(key)
         const earlier = before
         before = await waitFor(
-          `another recipe, for the layer ${what}`,
+          `a new meme ID after the layer ${what}`,
           () => recipeId(page),
           id => id !== earlier && id !== '',
           SOON_MS
@@ -234,7 +234,7 @@ describe('memes', () => {
       const undone = before
       await page.keyboard.press('Control+z')
       await waitFor(
-        'the layer again',
+        'undo to restore the layer',
         () => recipeId(page),
         id => id !== undone,
         SOON_MS
@@ -266,7 +266,7 @@ describe('memes', () => {
       }
       seen.sort((a, b) => a - b)
       console.log(
-        `publish to seen, ${seen.length} sightings in ${others.length} tabs at ${server.intervalMs!} ms a block: median ${seen[seen.length >> 1]} ms, p95 ${seen[Math.floor(seen.length * 0.95)]} ms`
+        `meme delivery latency (${seen.length} deliveries to ${others.length} tabs, block interval ${server.intervalMs!} ms): median ${seen[seen.length >> 1]} ms, p95 ${seen[Math.floor(seen.length * 0.95)]} ms`
       )
       expect(seen).toHaveLength(timed.length * others.length)
     }))
@@ -294,7 +294,7 @@ describe('memes', () => {
       await waitForStatus(page, 'three more blocks', each => each.height >= height + 3, SOON_MS)
       await page.getByText('red line').nth(7).waitFor()
       const tasks = await page.evaluate(() => (globalThis as unknown as { tasks: number[] }).tasks)
-      console.log(`drawing eight lines while 3 blocks were made: ${tasks.length} tasks above 50 ms, the longest ${Math.max(0, ...tasks)} ms`)
+      console.log(`drawing eight lines during 3 blocks: ${tasks.length} tasks over 50 ms, the longest ${Math.max(0, ...tasks)} ms`)
     }))
 })
 
@@ -310,24 +310,24 @@ describe('alliances', () => {
       }
       await proposer.getByRole('button', { name: `Propose to ${name}` }).click()
       await target.getByRole('button', { name: 'Accept' }).click()
-      await watcher.getByText('Everybody’s', { exact: true }).click()
+      await watcher.getByRole('region', { name: 'Alliances and offers' }).getByText('All', { exact: true }).click()
       await watcher.locator('[data-alliance][data-status="active"]').waitFor()
       await watcher
-        .getByText(/are allies now/)
+        .getByText(/are now allies/)
         .first()
         .waitFor()
       const { height } = await status(watcher)
-      await waitForStatus(watcher, 'the alliance in a state with a certificate', each => each.finalHeight > height, SOON_MS)
+      await waitForStatus(watcher, 'a final block that covers the alliance', each => each.finalHeight > height, SOON_MS)
       await watcher
         .locator('[data-alliance][data-status="active"]')
         .getByRole('link', { name: /this alliance/ })
         .click()
-      await watcher.getByRole('heading', { name: 'This holds' }).waitFor()
+      await watcher.getByRole('heading', { name: 'This proof is valid' }).waitFor()
       await showScreen(watcher, '#/alliances')
-      await watcher.getByText('Everybody’s', { exact: true }).click()
+      await watcher.getByRole('region', { name: 'Alliances and offers' }).getByText('All', { exact: true }).click()
       await target.getByRole('button', { name: 'Break…' }).click()
       const dialog = target.getByRole('dialog', { name: 'Break this alliance?' })
-      expect(await dialog.innerText()).toMatch(/reputation falls by \d+ of 1000/)
+      expect(await dialog.innerText()).toMatch(/You will lose \d+ reputation points out of 1000/)
       await dialog.getByRole('button', { name: 'Break it' }).click()
       await watcher.locator('[data-alliance][data-status="broken"]').waitFor()
     }))
@@ -427,7 +427,7 @@ describe('hostile memes', () => {
       await viewer.bringToFront()
       await viewer.locator('[data-meme]').first().waitFor()
       await waitFor(
-        'all of them in the gallery',
+        'all published memes in the gallery',
         () => viewer.getByTestId('meme-count').innerText(),
         text => Number(/\d+/.exec(text)?.[0]) >= published,
         SOON_MS
@@ -449,10 +449,10 @@ describe('hostile memes', () => {
       'picture.svg',
       'image/svg+xml',
       Buffer.from('<svg xmlns="http://www.w3.org/2000/svg" onload="window.pwned=1"><image href="https://evil.example/x.png"/></svg>'),
-      /Nothing else is opened/
+      /Only PNG, JPEG, WebP and GIF files can be opened/
     ],
-    ['page.png', 'image/png', Buffer.from('<!doctype html><script>window.pwned=1</script>'), /Nothing else is opened/],
-    ['huge.png', 'image/png', bomb(20_000), /was not opened/],
+    ['page.png', 'image/png', Buffer.from('<!doctype html><script>window.pwned=1</script>'), /Only PNG, JPEG, WebP and GIF files can be opened/],
+    ['huge.png', 'image/png', bomb(20_000), /This picture is too large/],
     ['cut.png', 'image/png', bomb(64).subarray(0, 50), /cannot read this picture/],
     ['fat.png', 'image/png', Buffer.concat([bomb(64), Buffer.alloc(34_000_000)]), /larger than 32 MB/]
   ] as const)('rejects the hostile picture %s with an explanation', (name, mimeType, buffer, message) =>

@@ -121,7 +121,7 @@ describe('the network in real tabs', () => {
     const child = spawn(process.execPath, [await programFile('relay'), 'harness'], { stdio: ['pipe', 'pipe', 'inherit'] })
     relay = child
     for await (const line of createInterface(child.stdout)) return line
-    throw new Error('the relay ended before it told its address')
+    throw new Error('The relay exited before it printed its address.')
   }
 
   const call = <T = void>(page: Page, command: object): Promise<T> =>
@@ -132,7 +132,7 @@ describe('the network in real tabs', () => {
     all.every(({ peerId, links }) =>
       all.every(other => other.peerId === peerId || links.some(link => link.peerId === other.peerId && link.transport === transport))
     )
-  const waitForLinks = (transport: Transport) => waitFor(`${transport} between all pairs`, states, everyPairHas(transport), LINKED_MS)
+  const waitForLinks = (transport: Transport) => waitFor(`${transport} links between all pairs of tabs`, states, everyPairHas(transport), LINKED_MS)
 
   /** Publishes ten messages from each tab and checks that every other tab receives them. */
   async function expectGossip(tag: string): Promise<void> {
@@ -140,7 +140,7 @@ describe('the network in real tabs', () => {
     for (const [index, page] of pages.entries()) for (const text of sent[index]!) await call(page, { op: 'publish', text })
     const complete = (all: State[]) =>
       all.every(({ texts }, index) => sent.every((list, author) => author === index || list.every(text => texts.includes(text))))
-    await waitFor(`all of "${tag}" with all tabs`, states, complete, DELIVERED_MS)
+    await waitFor(`every "${tag}" message in every tab`, states, complete, DELIVERED_MS)
   }
 
   /**
@@ -170,7 +170,7 @@ describe('the network in real tabs', () => {
 
   async function killRelay(): Promise<void> {
     relay!.kill('SIGKILL')
-    await waitFor('all tabs to miss the relay', states, all => all.every(({ info }) => info.relays[0]!.state !== 'connected'), LINKED_MS)
+    await waitFor('all tabs to notice that the relay is gone', states, all => all.every(({ info }) => info.relays[0]!.state !== 'connected'), LINKED_MS)
   }
 
   const worstGap = (moments: number[]) => moments.slice(1).reduce((worst, moment, index) => Math.max(worst, moment - moments[index]!), 0)
@@ -204,7 +204,7 @@ describe('the network in real tabs', () => {
       const relayId = all[0]!.links.find(({ transport }) => transport === 'websocket')!.peerId
       // The relay also forwards gossip, so a partition must cut it off too.
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [ids[2], ids[3], relayId] })
-      await sayUntilHeard('each side to hear itself', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
+      await sayUntilHeard('gossip within each side of the partition', 'left', 'right', ([, left, right]) => left!.texts.includes('left') && right!.texts.includes('right'))
       expect(await call(pages[0]!, { op: 'request', peer: ids[2], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
       expect(await call(pages[2]!, { op: 'request', peer: ids[0], bytes: 10 })).toMatchObject({ error: expect.any(String) as string })
       const cut = await states()
@@ -216,7 +216,7 @@ describe('the network in real tabs', () => {
       ])
       for (const page of pages.slice(0, 2)) await call(page, { op: 'cut', peers: [] })
       const isAcross = ([, left, right]: State[]) => right!.texts.includes('healed left') && left!.texts.includes('healed right')
-      await sayUntilHeard('gossip across the healed cut', 'healed left', 'healed right', isAcross)
+      await sayUntilHeard('gossip across the healed partition', 'healed left', 'healed right', isAcross)
       await expectRequests()
     })
 
@@ -228,7 +228,7 @@ describe('the network in real tabs', () => {
       const { peerId } = (await waitForLinks('webrtc')).at(-1)!
       pages.pop()
       await lost.context().close()
-      await waitFor('the lost tab to leave all lists', states, all => all.every(({ links }) => links.every(link => link.peerId !== peerId)), LEFT_MS)
+      await waitFor('the closed tab to disappear from every peer list', states, all => all.every(({ links }) => links.every(link => link.peerId !== peerId)), LEFT_MS)
       await openTab({ tabs: 1 }, relays, seed)
       expect((await waitForLinks('webrtc')).at(-1)!.peerId).toBe(peerId)
       await expectGossip('returned')
@@ -256,7 +256,7 @@ describe('the network in real tabs', () => {
       const { arrivals } = await call<State>(listener, { op: 'state' })
       const pageArrivals = await listener.evaluate(() => (globalThis as unknown as { harness: Harness }).harness.pageArrivals)
       console.log(
-        `main thread blocked ${BLOCK_MS} ms: worst gap ${Math.round(worstGap(arrivals))} ms in the worker, ${Math.round(worstGap(pageArrivals))} ms in the page, ${arrivals.length} messages`
+        `main thread blocked for ${BLOCK_MS} ms: longest gap ${Math.round(worstGap(arrivals))} ms in the worker, ${Math.round(worstGap(pageArrivals))} ms in the page, ${arrivals.length} messages`
       )
       expect(worstGap(pageArrivals)).toBeGreaterThan(BLOCK_MS * 0.9)
       expect(worstGap(arrivals)).toBeLessThan(WORKER_GAP_MS * crowd())
@@ -267,7 +267,7 @@ describe('the network in real tabs', () => {
     afterEach(closeRoom)
 
     const rooms: Record<string, () => Promise<void>> = {
-      'forwards over the port where channels cannot be transferred': async () => {
+      'forwards data over the message port when channels cannot be transferred': async () => {
         await openRoom({ tabs: 3, forwardOnly: true })
         const all = await waitForLinks('webrtc')
         expect(all.map(({ info }) => info.dataPath)).toEqual(Array(3).fill('forwarded'))
@@ -275,13 +275,13 @@ describe('the network in real tabs', () => {
         await expectGossip('forwarded')
         await expectRequests()
       },
-      'does all over the relay alone when WebRTC is off': async () => {
+      'sends all traffic through the relay when WebRTC is switched off': async () => {
         await openRoom({ tabs: 4, transports: { webrtc: false } })
         await waitForLinks('relayed')
         await expectGossip('relayed')
         await expectRequests()
       },
-      'does all over the relay where the network lets no WebRTC through, as in many schools': async () => {
+      'sends all traffic through the relay when the network blocks WebRTC, as many schools do': async () => {
         const blocked = await launchBrowser(['--webrtc-ip-handling-policy=disable_non_proxied_udp'])
         try {
           await openRoom({ tabs: 3, browser: blocked })
@@ -296,7 +296,7 @@ describe('the network in real tabs', () => {
           await blocked.close()
         }
       },
-      'does all on an insecure origin, which has no WebCrypto': async () => {
+      'works on an insecure origin, which has no WebCrypto': async () => {
         await openRoom({ tabs: 3, host: INSECURE_HOST })
         const all = await waitForLinks('webrtc')
         expect(all.map(({ secure }) => secure)).toEqual([false, false, false])

@@ -32,8 +32,8 @@ describe('a newcomer', () => {
     contexts.push(context)
     return context
   }
-  const seat = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, here`) })
-  const nameOn = async (on: Page) => /^You are (.+)\. /.exec(await on.getByText(/^You are .+ can hear you/).innerText())![1]!
+  const seat = (on: Page, name: string) => on.getByRole('button', { name: new RegExp(`^${name}, online`) })
+  const nameOn = async (on: Page) => /^You are (.+)\. /.exec(await on.getByText(/^You are .+\. (No other node is connected|Your messages reach)/).innerText())![1]!
 
   beforeAll(async () => {
     server = await startServer({ intervalMs: BLOCK_INTERVAL_MS })
@@ -62,16 +62,16 @@ describe('a newcomer', () => {
   it('finds out why a block won', () =>
     report('why', async () => {
       const sentence = page.getByRole('region', { name: 'Why it won' })
-      await sentence.getByText(/won|only one in line/).waitFor()
+      await sentence.getByText(/won|only proposer/).waitFor()
       await sentence.getByRole('button', { name: 'Why?' }).click()
       const answer = page.getByRole('dialog', { name: /^Why did .+ block win\?$/ })
-      await answer.getByText('So it is final.').waitFor()
+      await answer.getByText('The block is therefore final.').waitFor()
       await answer.getByRole('button', { name: 'Close' }).click()
     }))
 
   it('invites a phone, which joins with one tap', () =>
     report('invite a phone', async () => {
-      await page.getByRole('button', { name: 'Invite somebody' }).click()
+      await page.getByRole('button', { name: 'Invite someone' }).click()
       const invitation = page.getByRole('dialog', { name: 'Invite' })
       // The QR code in the dialog encodes the same link.
       const link = await invitation.getByText(/^http/).innerText()
@@ -102,7 +102,7 @@ describe('a newcomer', () => {
     report('ally', async () => {
       await seat(page, other).click()
       const card = page.getByRole('dialog', { name: other })
-      await card.getByRole('button', { name: 'Ask to be allies' }).click()
+      await card.getByRole('button', { name: 'Propose an alliance' }).click()
       await look(friend)
       await friend.getByRole('link', { name: `Answer ${own}` }).click()
       await friend.getByRole('button', { name: 'Accept' }).click()
@@ -116,7 +116,7 @@ describe('a newcomer', () => {
       await card.getByRole('textbox', { name: 'Amount' }).fill('2.5')
       await card.getByRole('button', { name: 'Send' }).click()
       await card.getByText(`2.5 to ${other}`).waitFor()
-      expect(await audit(page, 'somebody at the table')).toEqual([])
+      expect(await audit(page, 'dialog for another node')).toEqual([])
       await page.setViewportSize(LAPTOP.viewport)
       await card.getByRole('button', { name: 'Close' }).click()
     }))
@@ -130,7 +130,7 @@ describe('a newcomer', () => {
         .last()
         .click()
       await page.getByRole('heading', { name: /^Block #\d+$/ }).waitFor()
-      expect(await page.locator('main').innerText()).toMatch(new RegExp(`made by\\s+${own}\\s+you`))
+      expect(await page.locator('main').innerText()).toMatch(new RegExp(`proposed by\\s+${own}\\s+you`))
     }))
 
   it('returns later as the same agent without pressing anything', () =>

@@ -40,13 +40,13 @@ function directTo(others: readonly NodeStatus[]): (each: NodeStatus) => boolean 
 
 async function everybodyDirect(pages: readonly Page[]): Promise<void> {
   const all = await Promise.all(pages.map(page => status(page)))
-  await Promise.all(pages.map((page, i) => waitForStatus(page, `tab ${i} linked to all others by WebRTC`, directTo(all), JOIN_MS)))
+  await Promise.all(pages.map((page, i) => waitForStatus(page, `tab ${i} to connect to all others by WebRTC`, directTo(all), JOIN_MS)))
 }
 
 async function everybodyVotes(pages: readonly Page[], validators: number): Promise<void> {
   await Promise.all(
     pages.map((page, i) =>
-      waitForStatus(page, `tab ${i} in a set of ${validators}`, each => each.validator && each.quorum.validators === validators, SET_CHANGE_MS)
+      waitForStatus(page, `tab ${i} to be one of ${validators} validators`, each => each.validator && each.quorum.validators === validators, SET_CHANGE_MS)
     )
   )
 }
@@ -101,7 +101,7 @@ describe('four tabs and a server', () => {
       await expectMissing(pages[0]!, 'Secure origin')
       // Without the origin private file system, plots are stored in a database.
       await plots(pages[0]!, { kind: 'make', bytes: MIB })
-      await plotsWhen(pages[0]!, 'that are whole', ({ state }) => state === 'whole')
+      await plotsWhen(pages[0]!, 'that are complete', ({ state }) => state === 'whole')
     }))
 
   it('all become validators (R9)', () => report('votes', () => everybodyVotes(pages, 5)))
@@ -135,12 +135,12 @@ describe('four tabs and a server', () => {
       const back = await joinTab(contexts[3]!, server.url, 'unseen')
       pages[3] = back
       const tip = await waitFor(
-        'the returned tab at the tip',
+        'the reopened tab to catch up',
         async () => ({ back: await status(back), other: await status(pages[0]!) }),
         both => both.back.finalHeight > lost.finalHeight && both.back.finalHeight >= both.other.finalHeight - 1,
         BACK_AT_TIP_MS
       )
-      console.log(`killed tab back at the tip (height ${tip.back.finalHeight}) after ${Date.now() - opened} ms`)
+      console.log(`the crashed tab caught up (height ${tip.back.finalHeight}) after ${Date.now() - opened} ms`)
       expect(tip.back.agentId).toBe(lost.agentId)
       await agreeAt(pages, 2)
     }))
@@ -149,7 +149,7 @@ describe('four tabs and a server', () => {
     report('split', async () => {
       await everybodyDirect(pages)
       await waitFor(
-        'all four vote',
+        'all four tabs to be validators',
         () => Promise.all(pages.map(page => status(page))),
         all => all.every(each => each.validator),
         SET_CHANGE_MS
@@ -163,7 +163,7 @@ describe('four tabs and a server', () => {
         without.map((page, i) =>
           waitForStatus(
             page,
-            `tab ${i} without a quorum on a tentative chain`,
+            `tab ${i} to build a tentative chain without a quorum`,
             each => each.reasonCode === 'no-quorum' && each.height >= each.finalHeight + 3,
             TENTATIVE_MS
           )
@@ -171,7 +171,7 @@ describe('four tabs and a server', () => {
       )
       await agreeAt(within, 5)
       const later = await Promise.all(
-        without.map((page, i) => waitForStatus(page, `tab ${i} further on its tentative chain`, each => each.height > stopped[i]!.height, TENTATIVE_MS))
+        without.map((page, i) => waitForStatus(page, `tab ${i} to extend its tentative chain`, each => each.height > stopped[i]!.height, TENTATIVE_MS))
       )
       later.forEach((each, i) => expect(each.finalHeight).toBe(stopped[i]!.finalHeight))
       const split = [...stopped, ...(await Promise.all(within.map(page => status(page))))]
@@ -198,7 +198,7 @@ describe('four tabs and a server', () => {
       await second.evaluate(() => window.quorumble!.submit({ kind: 'leave' }))
       await second.close()
       await waitFor(
-        'its farewell in a block',
+        'the second tab’s departure to be recorded in a block',
         () => pages[0]!.evaluate(() => window.quorumble!.log()),
         log => (log as { text: string }[]).some(({ text }) => text === `${b.name} left.`),
         SET_CHANGE_MS

@@ -79,13 +79,13 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
     }))
 
   it('reports that the server is unreachable, and offers a reload when it is back', () =>
-    report('nobody serves the page', async () => {
+    report('server unreachable', async () => {
       const page = await visit('')
       await page.getByRole('button', { name: 'Take part' }).waitFor()
       await page.waitForLoadState('networkidle')
       await page.context().setOffline(true)
       await showScreen(page, '#/learn')
-      await page.getByText('The server of this page does not answer').waitFor()
+      await page.getByText('The server is not responding. The parts that have already loaded').waitFor()
       await page.context().setOffline(false)
       await reload(page).click()
       await page.getByRole('heading', { level: 1 }).waitFor()
@@ -94,10 +94,10 @@ describe('a tab that has not joined and has not loaded all of its code', () => {
 })
 
 it('loads a screen’s styles and code even if the first request for each file fails', () =>
-  report('missed at first', async () => {
+  report('first requests fail', async () => {
     const missed = new Set<string>()
     const page = await visit('', host.url, context =>
-      context.route(/\/(?:Chain|LineTable|Field)-[^/]+\.(?:css|js)$/, route => {
+      context.route(/\/(?:ChainScreen|ProposerRankingTable|Field)-[^/]+\.(?:css|js)$/, route => {
         const isFirst = !missed.has(route.request().url())
         missed.add(route.request().url())
         return isFirst ? route.abort() : route.continue()
@@ -126,7 +126,7 @@ it('restarts a worker whose script never arrives', () =>
       await context.clock.install()
       await context.route(/\/sim\.worker-[^/]+\.js$/, route => (asked++ === 0 ? undefined : route.continue()))
     })
-    await waitFor('the question for the worker', async () => asked, Boolean, BLOCKS_MS)
+    await waitFor('the request for the worker’s script', async () => asked, Boolean, BLOCKS_MS)
     expect(await page.locator('main').innerText()).toContain('is loading')
     await page.clock.runFor(20_000)
     await page.getByText('is final').first().waitFor({ timeout: BLOCKS_MS })
@@ -144,7 +144,7 @@ describe('a page that the browser translates', () => {
       const page = await visit('')
       const plain = await visit('#/proof')
       await waitFor(
-        'a first winner',
+        'the first winner',
         () => textOf(page),
         text => /(Fern|Moth|Otter|Quartz|Wren) [a-z ]{8,}/.test(text),
         BLOCKS_MS
@@ -152,14 +152,14 @@ describe('a page that the browser translates', () => {
       await page.waitForLoadState('networkidle')
       await translate(page)
       const first = await waitFor(
-        'words in another language',
+        'translated text',
         () => textOf(page),
         text => WINNER.test(text),
         BLOCKS_MS
       )
       const height = await finalHeight(page)
       await waitFor(
-        'further blocks, and another winner',
+        'more blocks and a different winner',
         async () => ({ height: await finalHeight(page), text: await textOf(page) }),
         now => now.height > height + 1 && WINNER.exec(now.text)?.[0] !== WINNER.exec(first)![0],
         BLOCKS_MS
@@ -173,14 +173,14 @@ describe('a page that the browser translates', () => {
       await showScreen(page, '#/proof')
       const proofs = await textOf(plain)
       await waitFor(
-        'the same words as on a page that is not translated',
+        'the same text as on an untranslated page',
         () => textOf(page),
         text => text.toLowerCase() === proofs.toLowerCase() && text !== proofs,
         BLOCKS_MS
       )
       await untranslate(page)
       await waitFor(
-        'the page as it was',
+        'the original text',
         () => textOf(page),
         text => text === proofs,
         BLOCKS_MS
@@ -224,7 +224,7 @@ describe('a tab in a room', () => {
     const page = await visit(`#/room/${networkId}?relay=${encodeURIComponent(relays[0]!)}`, oldHost.url, context => context.addInitScript({ content: FORGET }))
     members.push(page)
     await page.getByRole('button', { name: /^Join as / }).click()
-    return { page, ...(await waitForStatus(page, 'a member', ({ agentId }) => agentId !== '', LINKED_MS)) }
+    return { page, ...(await waitForStatus(page, 'the tab to become a node', ({ agentId }) => agentId !== '', LINKED_MS)) }
   }
   /** Returns the age of each link in seconds, keyed by transport and peer ID. */
   const linksOf = (page: Page) =>
@@ -246,7 +246,7 @@ describe('a tab in a room', () => {
       const { page, name } = await joined()
       await page.getByText('This computer’s clock is 10 minutes behind').waitFor()
       const maker = async () => ((await (await fetch(`${server.url}/api/blocks/final`)).json()) as { proposerName: string }).proposerName
-      await waitFor('a block of its own', maker, found => found === name, BLOCKS_MS)
+      await waitFor('a final block proposed by this tab', maker, found => found === name, BLOCKS_MS)
       expect(await page.locator('.time').first().innerText()).toMatch(/^0:0\d$/)
       // A tab that only watches receives final blocks but no votes.
       await watcher.getByText('This computer’s clock is 10 minutes behind').waitFor()
@@ -271,12 +271,12 @@ describe('a tab in a room', () => {
       await sleep(NAP_MS)
       await wake()
       const { height } = await status(other.page)
-      await waitForStatus(old.page, 'the blocks that it has missed', ({ finalHeight }) => finalHeight >= height, BLOCKS_MS)
+      await waitForStatus(old.page, 'the blocks that the tab missed while suspended', ({ finalHeight }) => finalHeight >= height, BLOCKS_MS)
       const after = await linksOf(old.page)
       const isNew = (link: string) => !((after[link] ?? 0) >= NAP_MS / 1000)
       expect(
         Object.keys(before).filter(link => !link.startsWith('relayed') && isNew(link)),
-        `links made anew, of ${JSON.stringify({ before, after })}`
+        `links that were re-established: ${JSON.stringify({ before, after })}`
       ).toEqual([])
       expect((await linksOf(other.page))[`webrtc ${old.peerId}`]).toBeGreaterThanOrEqual(NAP_MS / 1000)
     }))
@@ -284,7 +284,7 @@ describe('a tab in a room', () => {
   it('keeps finalising blocks when most clocks disagree with the server’s', () =>
     report('most clocks are right', async () => {
       while (members.length < 3) await joined()
-      const { finalHeight } = await waitForStatus(members[0]!, 'votes of all', ({ quorum }) => quorum.validators > members.length, BLOCKS_MS)
-      await waitForStatus(members[0]!, 'ten blocks', status => status.finalHeight >= finalHeight + 10, BLOCKS_MS)
+      const { finalHeight } = await waitForStatus(members[0]!, 'all members to be validators', ({ quorum }) => quorum.validators > members.length, BLOCKS_MS)
+      await waitForStatus(members[0]!, 'ten more final blocks', status => status.finalHeight >= finalHeight + 10, BLOCKS_MS)
     }))
 })

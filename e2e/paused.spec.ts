@@ -21,7 +21,7 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
     await report('paused', async () => {
       const { teacher } = room
       const voters = [await room.enter('Anna'), await room.enter('Ben'), await room.enter('Mira')]
-      await room.states('votes', voters.length)
+      await room.states('voting', voters.length)
       const phone = await room.enter('Omar', { phone: true })
       await waitForStatus(phone, 'a light node with a final block', each => each.finalHeight > 0, FINAL_MS)
       // Cut all three off together, so that no goodbye arrives and no recovery can happen in
@@ -43,7 +43,7 @@ it('reports a paused class on every screen, and labels the blocks that a forced 
       const labelAt = async (height: number) =>
         ((await (await fetch(`${server.url}/api/blocks/${height}`)).json()) as { checkpointHeight?: number }).checkpointHeight
       await waitFor(
-        'a label on the first block of the pause',
+        'a checkpoint label on the first block after the pause began',
         () => labelAt(finalHeight + 1),
         height => height !== undefined,
         FINAL_MS

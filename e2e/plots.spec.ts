@@ -40,7 +40,7 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
           owners.set((await page.evaluate(() => window.quorumble!.mining()))!.my_node_id, SIZES[i]!)
           await plots(page, { kind: 'make', bytes: SIZES[i]! * MIB })
         }
-        const counted = await Promise.all(pages.map(page => plotsWhen(page, 'that the room counts', ({ countsFrom }) => countsFrom !== null, RIPE_MS)))
+        const counted = await Promise.all(pages.map(page => plotsWhen(page, 'that count in the room', ({ countsFrom }) => countsFrom !== null, RIPE_MS)))
         const from = Math.max(...counted.map(([plot]) => plot!.countsFrom!), (await status(pages[0]!)).finalHeight + 1)
         await waitForStatus(pages[0]!, `${BLOCKS} more blocks`, ({ finalHeight }) => finalHeight >= from + BLOCKS, CHAIN_MS)
         const makers = await pages[0]!.evaluate(
@@ -54,12 +54,12 @@ it('gives four tabs with plots of 1, 2, 4 and 8 MiB blocks in proportion to thei
         // it counts as 0.
         const sizes = makers.map(maker => owners.get(maker) ?? 0)
         const made = (count: number): string => SIZES.map(size => sizes.slice(0, count).filter(each => each === size).length).join(' : ')
-        console.log(`of the first 20 blocks ${made(20)}, of ${BLOCKS} ${made(BLOCKS)}`)
+        console.log(`wins per tab: ${made(20)} in the first 20 blocks, ${made(BLOCKS)} in all ${BLOCKS}`)
         expect(sizes.reduce((sum, size) => sum + size, 0) / BLOCKS).toBeGreaterThan(LEAST_MEAN)
         const won = (await Promise.all(pages.map(page => plots(page)))).map(([plot]) => plot!.wins)
         expect(
           won.reduce((sum, wins) => sum + wins, 0),
-          'and each plot counts its own'
+          'the plots must count their own wins'
         ).toBeGreaterThanOrEqual(sizes.filter(size => size > 0).length)
       }
     )

@@ -64,7 +64,7 @@ describe('browser data from release 9675733', () => {
   it('still marks the solved level and the finished lesson', () =>
     reported('released-progress', async () => {
       await showScreen(page, '#/lab/levels')
-      await page.getByText(/^1 of \d+ are solved/).waitFor()
+      await page.getByText(/^You have solved 1 of \d+ levels/).waitFor()
       await showScreen(page, '#/lab/lessons')
       await page.locator('a[href="#/lab/lesson/1"]', { hasText: '✓' }).waitFor()
       expect(await page.locator('a[href^="#/lab/lesson/"]', { hasText: '✓' }).count()).toBe(1)
@@ -74,7 +74,7 @@ describe('browser data from release 9675733', () => {
     reported('released-class', async () => {
       await showScreen(page, '#/class/past')
       await page.getByLabel('Open a saved class').setInputFiles(sample('class/quorumble-class.json'))
-      await page.getByText('This was').waitFor()
+      await page.getByText('Replay: the class as it was').waitFor()
       await page.getByRole('slider').press('End')
       await page.getByText('Is block 10 final?').first().waitFor()
     }))

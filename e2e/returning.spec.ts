@@ -56,7 +56,7 @@ describe('a server that opens a new network', () => {
   async function saved(): Promise<number> {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save my key and chain' }).click()])
     expect(download.suggestedFilename()).toMatch(/^quorumble-.+[.]node$/)
-    await page.getByText('Whoever has this file can be you').first().waitFor()
+    await page.getByText('Keep this file private, because anyone who has it can act as your agent').first().waitFor()
     let bytes = 0
     for await (const part of await download.createReadStream()) bytes += (part as Buffer).length
     return bytes
@@ -66,10 +66,10 @@ describe('a server that opens a new network', () => {
     report('new network', async () => {
       page = await openPage(context, server.url)
       const first = await join(page)
-      await waitForStatus(page, 'a chain worth keeping', ({ finalHeight }) => finalHeight > KEPT, BLOCKS_MS)
+      await waitForStatus(page, 'a few final blocks', ({ finalHeight }) => finalHeight > KEPT, BLOCKS_MS)
       // Restart while the page has not yet loaded all of its code.
       await renew()
-      await page.getByRole('heading', { name: 'Today’s room is here' }).waitFor()
+      await page.getByRole('heading', { name: 'The server has opened a new room' }).waitFor()
       expect(await audit(page, 'a new room')).toEqual([])
       expect(await saved()).toBeGreaterThan(1000)
       await page.getByRole('button', { name: 'Join the new room' }).click()
@@ -83,14 +83,14 @@ describe('a server that opens a new network', () => {
           const file = await window.quorumble!.exportNode()
           return file.ok ? file.value.length : 0
         })
-      await waitFor('blocks of the new room on the disk', onDisk, bytes => bytes > 1000, BLOCKS_MS)
+      await waitFor('the new room’s blocks to be stored', onDisk, bytes => bytes > 1000, BLOCKS_MS)
 
       await page.close()
       await renew()
       page = await openPage(context, server.url)
       await page.getByRole('heading', { name: 'A new room since your last visit' }).waitFor()
       expect(await saved()).toBeGreaterThan(1000)
-      await page.getByRole('button', { name: 'All right' }).click()
+      await page.getByRole('button', { name: 'OK', exact: true }).click()
       await page.getByRole('heading', { name: 'A new room since your last visit' }).waitFor({ state: 'detached' })
       expect((await status(page)).networkId).toBe((await room()).networkId)
     }))

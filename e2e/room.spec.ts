@@ -45,7 +45,7 @@ describe('a room without an authority', () => {
       const page = await openPage(context, server.url)
       await join(page)
       await showScreen(page, '#/node')
-      await page.getByText('leak after 36 heights').waitFor()
+      await page.getByText('inactivity leak after 36 non-final blocks').waitFor()
       await page.getByText('No guarantee once a partition outlasts the leak').waitFor()
     } finally {
       await context.close()
@@ -96,7 +96,7 @@ describe('a room and its authority', () => {
       const page = await openPage(context, host.url)
       pages.push(page)
       await join(page)
-      const before = await until(page, 'a first final block', each => each.finalHeight > 0, JOIN_MS)
+      const before = await until(page, 'the first final block', each => each.finalHeight > 0, JOIN_MS)
       expect(before.family).toBe('midnight')
       expect(before.room.authority).toMatchObject({ name: before.name, mine: true })
       pages.push(...(await Promise.all(Array.from({ length: TABS - 1 }, () => joinTab(context, host.url, 'unseen')))))
@@ -105,34 +105,34 @@ describe('a room and its authority', () => {
       await card.getByRole('button', { name: 'Change the family…' }).click()
       const dialog = page.getByRole('dialog', { name: 'Change the family' })
       await dialog.getByRole('button', { name: 'Change it' }).click()
-      await dialog.getByRole('alert').getByText('These are the rules that are in force').waitFor()
+      await dialog.getByRole('alert').getByText('The room already uses these rules').waitFor()
       const pace = dialog.getByLabel('Seconds between blocks')
       const old = await pace.inputValue()
       await pace.fill('86400')
-      await dialog.getByText(/the next block comes within about 24 h\. Changing back will wait for one block, up to 24 h/).waitFor()
+      await dialog.getByText(/the next block is due within about 24 h\. Changing back will take one block, which can be up to 24 h/).waitFor()
       await dialog.getByText('Parameters of this family').click()
       await dialog.getByLabel('daily').fill('1')
-      await dialog.getByText(/the next block comes at 00:00 UTC on \w+,? \d+ \w+, in about \d+ (h|min|s)\b/).waitFor()
+      await dialog.getByText(/the next block is due at 00:00 UTC on \w+,? \d+ \w+, in about \d+ (h|min|s)\b/).waitFor()
       await dialog.getByLabel('daily').fill('')
       await pace.fill(old)
       // Arrow keys move between radio buttons, and Chaos is to the left of Midnight.
       await dialog.getByRole('radio', { name: 'Midnight' }).focus()
       await page.keyboard.press('ArrowLeft')
-      await dialog.getByText('Producers take turns').waitFor()
+      await dialog.getByText('Nodes take turns to propose blocks').waitFor()
       await dialog.getByRole('button', { name: 'Change it' }).click()
-      await dialog.getByText(/From #\d+ on, in \d+ blocks?\./).waitFor()
+      await dialog.getByText(/Takes effect at block #\d+, in \d+ blocks?\./).waitFor()
       const { room, height } = await roomOf(page)
       expect(room.scheduled!.fromHeight).toBeGreaterThan(height)
       await dialog.getByRole('button', { name: 'Close' }).last().click()
-      expect(await card.innerText()).toContain(`Decided: Chaos from #${room.scheduled!.fromHeight} on`)
+      expect(await card.innerText()).toContain(`The room switches to Chaos at block #${room.scheduled!.fromHeight},`)
 
       const after = await until(page, 'the new family', each => each.family === 'chaos', CHANGE_MS)
       expect(after.networkId).toBe(before.networkId)
       const further = await until(page, 'final blocks of the new family', each => each.finalHeight > room.scheduled!.fromHeight + 2, CHANGE_MS)
       for (const other of pages)
-        await until(other, 'the same family everywhere', each => each.family === 'chaos' && each.finalHeight >= further.finalHeight, SOON_MS)
+        await until(other, 'the same family in every tab', each => each.family === 'chaos' && each.finalHeight >= further.finalHeight, SOON_MS)
       const all = await Promise.all(pages.map(roomOf))
-      expect(new Set(all.map(each => each.agentId)).size, 'each tab is an agent').toBe(TABS)
+      expect(new Set(all.map(each => each.agentId)).size, 'each tab must be a different agent').toBe(TABS)
       for (const { peers } of all) expect(peers.map(({ transport }) => transport)).toEqual(Array(TABS - 1).fill('tab'))
       // Every tab switches at the same block, which is the first of an epoch.
       const { fromHeight } = room.scheduled!
@@ -141,7 +141,7 @@ describe('a room and its authority', () => {
       expect(places[0]!.map(({ family }) => family)).toEqual(['midnight', 'chaos'])
       for (const place of places) expect(place).toEqual(places[0])
       await waitFor(
-        'words of the new family',
+        'the new family on the room card',
         () => card.innerText(),
         text => /Family\s+Chaos/.test(text),
         SOON_MS
@@ -163,7 +163,7 @@ describe('a room and its authority', () => {
    */
   const everybodyVotes = () =>
     waitFor(
-      'all of them in the set, and final blocks by each of them',
+      'every tab to be a validator and to propose a final block',
       async () => {
         const { finalHeight, quorum, reasonCode } = await status(founder())
         return { finalHeight, quorum, reasonCode, makers: await makers(finalHeight) }
@@ -178,7 +178,7 @@ describe('a room and its authority', () => {
       const cut = (peerIds: string[]) => founder().evaluate(each => window.quorumble!.cut(each), peerIds)
       const { peers } = await roomOf(founder())
       await cut(peers.map(({ peerId }) => peerId))
-      const { finalHeight } = await until(founder(), 'no quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
+      const { finalHeight } = await until(founder(), 'the loss of the quorum', each => each.reasonCode === 'no-quorum', STALL_MS)
 
       const card = founder().getByRole('region', { name: 'This room' })
       await card.getByRole('button', { name: 'Force a restart…' }).click()
@@ -190,14 +190,14 @@ describe('a room and its authority', () => {
       await card.getByRole('button', { name: 'Force a restart…' }).click()
       await dialog.getByRole('button', { name: 'Force the restart' }).click()
       await dialog.getByText('Done. The room continues with those present.').waitFor()
-      await until(founder(), 'final blocks of its own', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
+      await until(founder(), 'blocks finalised by the authority alone', each => each.finalHeight > finalHeight + 2 && each.quorum.validators === 1, STALL_MS)
 
       await cut([])
       const others = pages.slice(1)
       await Promise.all(
         others.map(async each => {
           await look(each)
-          await each.getByRole('heading', { name: 'The room has gone on without you' }).waitFor()
+          await each.getByRole('heading', { name: 'The room has continued without you' }).waitFor()
           await each.getByRole('button', { name: 'Join the room again' }).click()
           await lookAway(each)
         })
@@ -224,7 +224,7 @@ describe('a room and its authority', () => {
       pages.splice(0, 2)
       await look(last)
       await last
-        .getByText(/Nothing (becomes|has become) final/)
+        .getByText(/No blocks are becoming final|No block has become final/)
         .getByRole('button', { name: 'Why?' })
         .click()
       await last.getByText(`${name} opened this room, and that tab is closed. The next tab that you open takes its place`).waitFor()
@@ -237,7 +237,7 @@ describe('a room and its authority', () => {
       // the room.
       await next.getByRole('button', { name: 'Force a restart…' }).click({ timeout: STALL_MS })
       await next.getByRole('button', { name: 'Force the restart' }).click()
-      const after = await until(next, 'final blocks again', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
+      const after = await until(next, 'new final blocks', each => each.finalHeight > before.finalHeight + 2, STALL_MS)
       expect(after).toMatchObject({ agentId, networkId: before.networkId })
       expect(await hashAt(next, before.finalHeight)).toBe(before.finalHash)
     }))

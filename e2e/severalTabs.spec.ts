@@ -15,7 +15,7 @@ describe('tabs of one browser', () => {
   const visit = withoutServer()
 
   it('keep their identities when they reload together, even after a watching tab has changed the theme', () =>
-    visit('settings and places', async ({ url, context, pages }) => {
+    visit('settings and identities', async ({ url, context, pages }) => {
       const watching = await openPage(context, url)
       const nodes = [await joinTab(context, url), await joinTab(context, url, 'unseen')]
       pages.push(watching, ...nodes)
@@ -23,10 +23,10 @@ describe('tabs of one browser', () => {
       expect(new Set(agents).size).toBe(2)
       await watching.getByRole('button', { name: /^Theme: / }).click()
       const themes = () => Promise.all([watching, nodes[0]!].map(page => page.evaluate(() => document.documentElement.dataset['theme'])))
-      await waitFor('the theme in both tabs', themes, ([here, there]) => here !== undefined && here === there, SOON_MS)
+      await waitFor('the same theme in both tabs', themes, ([here, there]) => here !== undefined && here === there, SOON_MS)
 
       await Promise.all(nodes.map(node => node.reload()))
-      const back = await Promise.all(nodes.map((node, i) => waitForStatus(node, `tab ${i} as itself`, each => each.agentId === agents[i], BACK_MS)))
+      const back = await Promise.all(nodes.map((node, i) => waitForStatus(node, `tab ${i} to return as the same agent`, each => each.agentId === agents[i], BACK_MS)))
       expect(back.map(each => each.agentId)).toEqual(agents)
     }))
 
@@ -39,7 +39,7 @@ describe('tabs of one browser', () => {
       const words = 'half an hour of work'
       await busy.locator('.side textarea').fill(words)
       const isKept = () => idle.evaluate(text => Object.values(localStorage).some(value => String(value).includes(text)), words)
-      await waitFor('the draft on the disk', isKept, Boolean, SOON_MS)
+      await waitFor('the draft to be stored', isKept, Boolean, SOON_MS)
       await busy.close()
       // Leaving the studio saves only that tab's changes, and this tab has none.
       await showScreen(idle, '#/chain')

@@ -72,22 +72,22 @@ describe('state sync from four peers', () => {
         pages.push(page)
         await page.locator('.room .button.primary').click()
         const half = await waitFor(
-          'a part of the state',
+          'part of the state',
           () => syncing(page),
           each => each.syncing !== null && each.syncing.done > 0 && each.syncing.done < each.syncing.total && each.syncing.etaMs !== null,
           START_MS
         )
-        await page.getByText(/Fetching the state after block \d+: \d+ of \d+ parts checked .* left/).waitFor()
-        const liar = new RegExp(`sender is not asked any more: ${names[FAULTS.indexOf('lies')]}: chunk`)
-        const silent = new RegExp(`did not answer in time; others are asked .*${names[FAULTS.indexOf('stalls')]}`)
+        await page.getByText(/Downloading the state at block #\d+ from \d+ peers?: \d+ of \d+ parts verified .* left/).waitFor()
+        const liar = new RegExp(`invalid snapshot data and will not be asked again: ${names[FAULTS.indexOf('lies')]}: chunk`)
+        const silent = new RegExp(`Peer ${names[FAULTS.indexOf('stalls')]} did not respond in time\\. Requesting its part of the snapshot from other peers`)
         await waitFor(
-          'the liar and the silent peer found out',
+          'log entries about the Byzantine peer and the silent peer',
           () => logOf(page),
           log => liar.test(log) && silent.test(log),
           SYNC_MS
         )
         const kept = await waitFor(
-          'what came on the disk',
+          'the downloaded chunks to be stored',
           () => chunksOnDisk(page, chain.networkId, 0),
           count => count >= half.syncing!.done,
           START_MS
@@ -95,14 +95,14 @@ describe('state sync from four peers', () => {
         await page.reload()
         for (const { pid } of servers.slice(0, 2)) process.kill(pid, 'SIGUSR2')
         const done = await waitFor(
-          'the final head',
+          'the tab to reach the final head',
           () => syncing(page),
           each => each.finalHeight === chain.height && each.syncing === null,
           SYNC_MS
         )
         const there = await serverStatus(first!.url)
         expect(done).toMatchObject({ finalHash: chain.hash, stateRoot: there.stateRoot })
-        const [sentence, before] = /Took over the state after #\d+, each part checked under its certificate: \d+ chunks, (\d+) of them here before[^"]*/.exec(
+        const [sentence, before] = /Loaded the snapshot at #\d+ and verified every part against its certificate: \d+ chunks, (\d+) of them already stored[^"]*/.exec(
           await logOf(page)
         )!
         console.log(sentence)

@@ -47,14 +47,14 @@ describe.concurrent('a tab’s storage', () => {
       expect(await logOf(witness)).not.toContain('That is evidence')
       await showScreen(back, '#/node')
       await look(back)
-      await back.getByText('An older database').waitFor()
+      await back.getByText('Outdated database').waitFor()
     }))
 
   it('moves a node’s chain and encrypted key to another browser as a file, and rejects a corrupted file', () =>
     visit('moved node', async ({ url, context, pages }) => {
       const from = await joinTab(context, url, 'unseen')
       pages.push(from)
-      const before = await waitForStatus(from, 'some blocks', each => each.finalHeight >= 3, BLOCKS_MS)
+      const before = await waitForStatus(from, 'a few final blocks', each => each.finalHeight >= 3, BLOCKS_MS)
       const file = await from.evaluate(async () => {
         const exported = await window.quorumble!.exportNode({ withKey: true, passphrase: 'correct horse' })
         return exported.ok ? [...exported.value] : exported.code
@@ -78,7 +78,7 @@ describe.concurrent('a tab’s storage', () => {
       await to.goto(`${url}#/room/${before.networkId}`)
       await to.reload()
       await to.locator('.room .button.primary').click()
-      const after = await waitForStatus(to, 'the moved node', each => each.agentId === before.agentId && each.finalHeight > before.finalHeight + 1, BLOCKS_MS)
+      const after = await waitForStatus(to, 'the imported node to finalise new blocks', each => each.agentId === before.agentId && each.finalHeight > before.finalHeight + 1, BLOCKS_MS)
       expect(after.networkId).toBe(before.networkId)
       expect(await hashAt(to, before.finalHeight)).toBe(before.finalHash)
       await there.close()
@@ -90,14 +90,14 @@ describe.concurrent('a tab’s storage', () => {
       async ({ url, context, pages }) => {
         const page = await joinTab(context, url, 'unseen')
         pages.push(page)
-        const { networkId } = await waitForStatus(page, 'a first block', each => each.finalHeight >= 1, BLOCKS_MS)
+        const { networkId } = await waitForStatus(page, 'the first final block', each => each.finalHeight >= 1, BLOCKS_MS)
         const cdp = await context.newCDPSession(page)
         const { origin } = new URL(url)
         await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 20 * MIB })
         await hoardDisk(page, 20 * MIB)
         await showScreen(page, '#/node')
         await look(page)
-        await page.getByText('The disk refuses writes').waitFor()
+        await page.getByText('Storage writes are failing').waitFor()
         const stuck = await status(page)
         expect(stuck.reasonCode).toBe('store-doubtful')
         await expect(plots(page, { kind: 'make', bytes: 2 * MIB })).rejects.toThrow('no more room')
@@ -107,14 +107,14 @@ describe.concurrent('a tab’s storage', () => {
         await cdp.send('Storage.overrideQuotaForOrigin', { origin })
         const freed = Date.now()
         await waitFor(
-          'blocks again',
+          'new final blocks',
           () => status(page),
           each => each.finalHeight > stuck.finalHeight && each.reasonCode !== 'store-doubtful',
           10_000
         )
-        console.log(`with room again after ${Date.now() - freed} ms`)
+        console.log(`resumed ${Date.now() - freed} ms after space was freed`)
         await plots(page, { kind: 'make', bytes: 2 * MIB })
-        const [plot] = await plotsWhen(page, 'that are whole', ({ state }) => state === 'whole')
+        const [plot] = await plotsWhen(page, 'that are complete', ({ state }) => state === 'whole')
         // The node stops using a GPU whose plot pages differ from the CPU's, so this shows that
         // they match.
         expect(plot!.onCard).toBe(true)
@@ -129,13 +129,13 @@ describe.concurrent('a tab’s storage', () => {
     visit('one key twice', async ({ url, context, pages }) => {
       for (let i = 0; i < 3; i++) pages.push(await joinTab(context, url, 'unseen'))
       const [founder, twin] = pages
-      await waitForStatus(founder!, 'a first block', each => each.finalHeight >= 1, BLOCKS_MS)
+      await waitForStatus(founder!, 'the first final block', each => each.finalHeight >= 1, BLOCKS_MS)
       const key = await founder!.evaluate(() => window.quorumble!.exportKey())
       if (!key.ok) throw new Error(key.message)
       expect(await twin!.evaluate(text => window.quorumble!.importKey(text), key.value)).toMatchObject({ ok: true })
       await twin!.evaluate(() => window.quorumble!.restart())
       const { agentId, finalHeight } = await status(founder!)
-      await waitForStatus(twin!, 'the same agent', each => each.agentId === agentId, BLOCKS_MS)
+      await waitForStatus(twin!, 'the second tab to run as the same agent', each => each.agentId === agentId, BLOCKS_MS)
       const all = await waitForAgreement(
         pages.map(page => () => status(page)),
         finalHeight + 8,
@@ -165,7 +165,7 @@ describe('killed processes', () => {
           // Any tab may own the plot now, because tabs that reopen together take whichever identity
           // slot is free.
           const kept = await waitFor(
-            'the plot that was interrupted',
+            'the interrupted plot to be complete',
             async () => (await Promise.all(range.pages().map(page => plots(page)))).flat(),
             all => all.length === 1 && all[0]!.state === 'whole',
             60_000

@@ -29,7 +29,7 @@ describe('a teacher', () => {
     server = first = await startServer()
     room = await Classroom.open(server)
     for (const name of NAMES) await room.enter(name)
-    await room.states('votes', NAMES.length)
+    await room.states('voting', NAMES.length)
   })
   afterAll(async () => {
     await room?.close()
@@ -48,7 +48,7 @@ describe('a teacher', () => {
   const begin = async (teacher: Page, name: RegExp, who?: string) => {
     await press(teacher, name)
     if (who !== undefined) await tick(teacher, who)
-    await press(teacher, 'Do it now')
+    await press(teacher, 'Run it now')
   }
   const end = async (teacher: Page) => {
     await press(teacher, 'Back to normal')
@@ -66,12 +66,12 @@ describe('a teacher', () => {
     await teacher.mouse.down()
     await teacher.mouse.move(to.x + to.width / 2, to.y + 30, { steps: 4 })
     await teacher.mouse.up()
-    const moved = right.getByRole('button', { name: `${name}, to the left half` })
+    const moved = right.getByRole('button', { name: `Move ${name} to the left half` })
     await reach(teacher, moved)
     await teacher.keyboard.press('Enter')
-    const back = left.getByRole('button', { name: `${name}, to the right half` })
+    const back = left.getByRole('button', { name: `Move ${name} to the right half` })
     await back.waitFor()
-    expect(await back.evaluate(element => element === document.activeElement), 'the keyboard stays with the name').toBe(true)
+    expect(await back.evaluate(element => element === document.activeElement), 'focus must follow the moved student').toBe(true)
   }
   /** Waits for the server to finalise two more blocks. */
   const goesOn = async () => {
@@ -86,23 +86,23 @@ describe('a teacher', () => {
       const [anna, ben, mira] = students as [Page, Page, Page]
 
       await begin(teacher, /^Pause all/)
-      await room!.at(anna, () => anna.getByRole('heading', { name: 'Pause.' }).waitFor())
-      await room!.onWall('the pause', 'Pause.')
+      await room!.at(anna, () => anna.getByRole('heading', { name: 'Paused.', exact: true }).waitFor())
+      await room!.onWall('the pause', 'Paused.')
       const { height } = await status(anna)
       await anna.waitForTimeout(PAUSE_MS)
-      expect((await status(anna)).height, 'three turns have passed').toBe(height)
+      expect((await status(anna)).height, 'the height must not change during three block intervals').toBe(height)
       await end(teacher)
       await goesOn()
 
       await begin(teacher, /^Slow one down/, 'Ben')
       await room!.states('slow', 1)
-      await room!.at(ben, () => ben.getByRole('heading', { name: 'You are slow.' }).waitFor())
+      await room!.at(ben, () => ben.getByRole('heading', { name: 'Your node is slow.' }).waitFor())
       await end(teacher)
 
       // Losing two of five validators leaves no quorum.
-      await begin(teacher, /^Knock a third out/)
-      await room!.states('out', 2)
-      expect(await audit(wall, 'wall, a third out')).toEqual([])
+      await begin(teacher, /^Disconnect a third/)
+      await room!.states('cut off', 2)
+      expect(await audit(wall, 'projector, a third disconnected')).toEqual([])
       await end(teacher)
       await goesOn()
 
@@ -123,25 +123,25 @@ describe('a teacher', () => {
       await tick(teacher, 'No new memes')
       await room!.at(ben, async () => {
         await ben.evaluate(() => void (location.hash = '#/memes'))
-        await ben.getByText('The teacher has closed the studio for now.').waitFor()
+        await ben.getByText('The teacher has turned off publishing for now.').waitFor()
       })
 
       await press(teacher, 'More about Mira')
       await press(teacher, 'Remove')
-      await room!.at(mira, () => mira.getByText('The teacher has taken your node out of the class').waitFor())
+      await room!.at(mira, () => mira.getByText('The teacher has removed your node from the class').waitFor())
       await waitFor(
-        'a wall without Mira',
+        'Mira to disappear from the projector view',
         () => wall.locator('.wall .name').allInnerTexts(),
         names => !names.includes('Mira'),
         FINAL_MS
       )
-      expect(await audit(teacher, 'teacher, somebody removed')).toEqual([])
+      expect(await audit(teacher, 'teacher, student removed')).toEqual([])
       await press(teacher, 'Bring back')
-      await room!.onWall('Mira again', 'Mira')
+      await room!.onWall('Mira to reappear', 'Mira')
 
       const rules = async () => (await (await fetch(`${server.url}/api/status`)).json()) as Room
       const before = await rules()
-      await reach(teacher, teacher.locator('summary', { hasText: 'Who goes first?' }))
+      await reach(teacher, teacher.locator('summary', { hasText: 'Who proposes blocks?' }))
       await teacher.keyboard.press('Enter')
       await reach(teacher, teacher.getByLabel('Rules'))
       await teacher.keyboard.press('ArrowDown')
@@ -149,7 +149,7 @@ describe('a teacher', () => {
       await teacher.keyboard.press('ArrowDown')
       await press(teacher, 'Change')
       await waitFor(
-        'other rules, and another pace',
+        'a different family and block interval',
         rules,
         now => now.family !== before.family && now.room.blockIntervalMs !== before.room.blockIntervalMs,
         VOTES_MS
@@ -158,28 +158,28 @@ describe('a teacher', () => {
     }))
 
   it('recovers from losing the server during one experiment, and the teacher’s device and a third of the class during another', () =>
-    report('class-troubles', async () => {
+    report('class-failures', async () => {
       const { address, students, teacher } = room!
-      await begin(teacher, /^Knock a third out/)
-      await room!.states('out', 2)
+      await begin(teacher, /^Disconnect a third/)
+      await room!.states('cut off', 2)
       await server.kill()
-      await room!.onWall('a wall that says so', 'The server does not answer.')
+      await room!.onWall('the projector view to report the outage', 'The server is not responding.')
       server = await startServer({ port: server.port, dataDir: server.dataDir })
-      await room!.onWall('all of the class, as before', /4 of us are here[^]*Anna[^]*Ben[^]*Mira[^]*Omar/)
-      await room!.states('out', 0)
+      await room!.onWall('the whole class to reappear', /4 students are here[^]*Anna[^]*Ben[^]*Mira[^]*Omar/)
+      await room!.states('cut off', 0)
       await goesOn()
 
       await press(teacher, /^Split the room/)
       expect(await audit(teacher, 'teacher, halves')).toEqual([])
       await dragAndPress(teacher)
-      await press(teacher, 'Do it now')
+      await press(teacher, 'Run it now')
       await room!.onWall('the split room', 'Left half')
       await teacher.context().close()
       for (const student of students.slice(2)) await student.context().close()
       // The teacher's address works on any other device.
       room!.teacher = await room!.visit(address)
       await press(room!.teacher, 'Back to normal')
-      await room!.onWall('a final block of those who are left', 'final after', VOTES_MS)
+      await room!.onWall('a block finalised by the remaining nodes', 'final after', VOTES_MS)
       await press(room!.teacher, 'Done')
       await goesOn()
     }))

@@ -12,7 +12,7 @@ import type { RunningServer } from './support/server'
 import { waitFor } from './support/wait'
 
 const CLASS = 6
-const EXPERIMENTS = ['Split the room', 'Knock one out', 'Knock a third out', 'Slow one down', 'Ask for a liar', 'Pause all']
+const EXPERIMENTS = ['Split the room', 'Disconnect one', 'Disconnect a third', 'Slow one down', 'Byzantine node', 'Pause all']
 
 describe('a class that loses a third of its students', () => {
   let server: RunningServer
@@ -21,7 +21,7 @@ describe('a class that loses a third of its students', () => {
 
   const fill = async () => {
     while (room!.students.length < CLASS) await room!.enter(`Number ${++comers}`)
-    await room!.states('votes', CLASS)
+    await room!.states('voting', CLASS)
   }
 
   beforeAll(async () => {
@@ -42,16 +42,16 @@ describe('a class that loses a third of its students', () => {
       await fill()
       const { students, teacher } = room!
       await press(teacher, new RegExp(`^${experiment}`))
-      await press(teacher, 'Do it now')
+      await press(teacher, 'Run it now')
       const [closing, crashing] = students.splice(0, CLASS / 3)
-      if (experiment === 'Ask for a liar') await room!.at(closing!, () => press(closing!, 'My node will lie'))
+      if (experiment === 'Byzantine node') await room!.at(closing!, () => press(closing!, 'I volunteer'))
       await teacher.getByText(/seconds? left$/).waitFor()
       await closing!.context().close()
       await crashTab(crashing!)
       await press(teacher, 'Back to normal')
       const { finalHeight } = await serverStatus(server.url)
       await waitFor(
-        'final blocks of those who are left',
+        'blocks finalised by the remaining nodes',
         () => serverStatus(server.url),
         each => each.finalHeight > finalHeight + 2,
         FINAL_MS

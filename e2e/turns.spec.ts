@@ -102,9 +102,9 @@ describe('turns in a vision room', () => {
     context = await (await sharedBrowser()).newContext()
     pages.push(...(await Promise.all(Array.from({ length: TABS }, join))))
     await waitFor(
-      'all members in the pool and in the set',
-      async () => ({ told: await Promise.all(pages.map(mining)), set: (await status(pages[0]!)).quorum.validators }),
-      ({ told, set }) => set === TABS + 1 && told.every(({ in_pool, backups }) => in_pool && backups.length === TABS),
+      'all members to be eligible proposers and validators',
+      async () => ({ statuses: await Promise.all(pages.map(mining)), set: (await status(pages[0]!)).quorum.validators }),
+      ({ statuses, set }) => set === TABS + 1 && statuses.every(({ in_pool, backups }) => in_pool && backups.length === TABS),
       CHAIN_MS
     )
   })
@@ -120,7 +120,7 @@ describe('turns in a vision room', () => {
       await look(page)
       const heading = page.locator('section h2', { hasText: 'Next block' })
       await heading.waitFor()
-      expect(await page.locator('section[aria-label="May this node make blocks?"] li').count()).toBe(5)
+      expect(await page.locator('section[aria-label="Can this node propose blocks?"] li').count()).toBe(5)
       const before = await heading.textContent()
       await waitFor(
         'the next height on the screen',
@@ -130,7 +130,7 @@ describe('turns in a vision room', () => {
       )
       // Tabs at the same height must compute the same proposer ranking.
       const lines = await waitFor(
-        'all tabs at one height',
+        'all tabs to be at the same height',
         () => Promise.all(pages.map(mining)),
         all => new Set(all.map(({ next_height }) => next_height)).size === 1,
         CHAIN_MS
@@ -148,13 +148,13 @@ describe('turns in a vision room', () => {
       let answered = false
       const asked = mining(frozen).then(() => (answered = true))
       const blocks = await nextBlocks(watcher, WINDOW_BLOCKS)
-      expect(answered, 'its node stands still all the while').toBe(false)
+      expect(answered, 'the frozen node must not respond').toBe(false)
       const top = await finalHeight(watcher)
       await thaw()
       await asked
-      await waitForStatus(frozen, 'the tip again', each => each.finalHeight >= top, CHAIN_MS)
+      await waitForStatus(frozen, 'the frozen tab to catch up', each => each.finalHeight >= top, CHAIN_MS)
       const [before, during] = [paceOf(healthy, 'left out'), paceOf(blocks, 'left out')]
-      console.log(`a height took ${before.toFixed(0)} ms, and ${during.toFixed(0)} ms while one of ${TABS + 1} stood still`)
+      console.log(`mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes frozen`)
       expect(during).toBeLessThanOrEqual(before * SLOWER_AT_MOST)
       await waitForAgreement(
         [watcher, frozen].map(page => () => status(page)),
@@ -164,7 +164,7 @@ describe('turns in a vision room', () => {
       // The tab is ranked again once its heartbeats reach the chain. A node penalised for signing
       // twice would stay excluded.
       await waitFor(
-        'the tab that stood still among those who make blocks',
+        'the previously frozen tab to be ranked as a proposer',
         () => mining(watcher),
         ({ current_winner, backups }) => [current_winner, ...backups].includes(own),
         CHAIN_MS
@@ -180,18 +180,18 @@ describe('turns in a vision room', () => {
       // A tab gets about every fifth turn at random, but sometimes waits much longer.
       for (let more = 0; more < MOST_TURNS_OF_OTHERS && !blocks.some(({ proposer }) => proposer === own); more++) blocks.push(...(await nextBlocks(watcher, 1)))
       const top = await finalHeight(watcher)
-      await waitForStatus(throttled, 'the tip, throttled as it is', each => each.finalHeight >= top, CHAIN_MS)
+      await waitForStatus(throttled, 'the throttled tab to reach the final head', each => each.finalHeight >= top, CHAIN_MS)
       await release()
       const [before, during] = [paceOf(healthy, 'counted'), paceOf(blocks, 'counted')]
       const made = blocks.filter(({ proposer }) => proposer === own).length
       const passed = blocks.flatMap(({ passedOver }) => passedOver)
       const missed = passed.filter(key => key === own).length
       console.log(
-        `from block to block ${before.toFixed(0)} ms, and ${during.toFixed(0)} ms while one of ${TABS + 1} had ${THROTTLED_MS} ms of each second: ` +
-          `it made ${made} of ${blocks.length} blocks, and let ${missed} turns pass, the others ${passed.length - missed}`
+        `mean block interval: ${before.toFixed(0)} ms normally, ${during.toFixed(0)} ms with one of ${TABS + 1} nodes running ${THROTTLED_MS} ms per second; ` +
+          `that node proposed ${made} of ${blocks.length} blocks and missed ${missed} turns, and the others missed ${passed.length - missed}`
       )
       expect(during).toBeLessThanOrEqual(before * SLOWER_AT_MOST)
-      expect(made, 'it uses its turns').toBeGreaterThan(0)
+      expect(made, 'the throttled tab must propose a block').toBeGreaterThan(0)
     }))
 
   it('lets the first backup propose the block when the leader for the next height is killed', () =>
@@ -204,7 +204,7 @@ describe('turns in a vision room', () => {
         // leader.
         let height = Infinity
         const line = await waitFor(
-          'a height that another tab is first for',
+          'a new height whose leader is another tab',
           () => mining(watcher),
           ({ current_winner, next_height }) => {
             const isNew = next_height > height
@@ -217,7 +217,7 @@ describe('turns in a vision room', () => {
         const victim = keys.get(line.current_winner!)!
         await crashTab(victim)
         pages.splice(pages.indexOf(victim), 1)
-        await waitForStatus(watcher, 'the height that it would have made', each => each.finalHeight >= line.next_height, CHAIN_MS)
+        await waitForStatus(watcher, 'the killed leader’s height to become final', each => each.finalHeight >= line.next_height, CHAIN_MS)
         const made = await block(watcher, line.next_height)
         // The leader may have proposed before it was killed, or the first backup may have been late
         // too. In that case, try again.
@@ -227,7 +227,7 @@ describe('turns in a vision room', () => {
         }
         pages.push(await join())
         await waitFor(
-          'a newcomer that may be drawn',
+          'the replacement tab to become an eligible proposer',
           () => mining(pages.at(-1)!),
           ({ in_pool }) => in_pool,
           CHAIN_MS
@@ -235,9 +235,9 @@ describe('turns in a vision room', () => {
         // A killed node stays a validator until its heartbeats expire. With two of six dead, there
         // would be no quorum.
         const isWhole = ({ validators, present }: { validators: number; present: number }) => validators === TABS + 1 && present === validators
-        if (seen === null) await waitForStatus(watcher, 'a set without the dead one', ({ quorum }) => isWhole(quorum), CHAIN_MS)
+        if (seen === null) await waitForStatus(watcher, 'a validator set without the killed node', ({ quorum }) => isWhole(quorum), CHAIN_MS)
       }
-      expect(seen, 'one of the killed was first in line').not.toBeNull()
+      expect(seen, 'the first backup must replace one of the killed leaders').not.toBeNull()
       await waitForAgreement([...pages.map(page => () => status(page)), () => serverStatus(server.url)], seen!.height + 3, CHAIN_MS)
     }))
 })

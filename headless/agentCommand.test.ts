@@ -36,8 +36,8 @@ describe('readAgentOptions', () => {
   })
 
   it.each([
-    [['poet.txt'], /"poet.txt" is one file too many.*one .toml file/],
-    [['a.toml', 'b.toml'], /"b.toml" is one file too many/],
+    [['poet.txt'], /Unexpected file "poet.txt".*one .toml file/],
+    [['a.toml', 'b.toml'], /Unexpected file "b.toml"/],
     [['nowhere.toml'], /nowhere.toml cannot be read \(ENOENT\)/],
     [['--prot'], /--prot.*quorumble agent --help/]
   ])('rejects the arguments %j with a helpful message', async (args, message) => {

@@ -14,14 +14,14 @@ import { textOf } from './textFile'
 const TOML_FILE = /\.toml(?:\.txt)?$/i
 const SCRIPT_FILE = /\.m?js(?:\.txt)?$/i
 
-export const AGENT_HELP = `An agent without a browser: it joins the room of a server, makes blocks, and does what its files say.
+export const AGENT_HELP = `Runs an agent without a browser. It joins a server's room, proposes blocks and follows its TOML and script files.
 
-  quorumble agent [file.toml] [file.js] [options]     or by environment
+  quorumble agent [file.toml] [file.js] [options]     (options can also be set by the environment variables below)
 
-  --join <address>              QUORUMBLE_JOIN        the server's address, default http://127.0.0.1:8080, or a link of an invitation
-  --name <name>                                       of a new agent; default: the one in its file, else it is given one
-  --data <folder>               QUORUMBLE_DATA        its key and chain; default: a folder for each file
-  --help                        this text`
+  --join <address>              QUORUMBLE_JOIN        server address or invitation link (default: http://127.0.0.1:8080)
+  --name <name>                                       name of a new agent (default: the name in the TOML file, or a generated one)
+  --data <folder>               QUORUMBLE_DATA        folder for the key and chain (default: a folder named after the file)
+  --help                        show this help`
 
 export interface AgentOptions {
   join: string
@@ -43,7 +43,7 @@ export async function readAgentOptions(args: readonly string[], env: Readonly<Re
   const [tomlFile, ...moreToml] = positionals.filter(file => TOML_FILE.test(file))
   const [scriptFile, ...moreScripts] = positionals.filter(file => SCRIPT_FILE.test(file))
   const odd = [...moreToml, ...moreScripts, ...positionals.filter(file => !TOML_FILE.test(file) && !SCRIPT_FILE.test(file))][0]
-  if (odd !== undefined) throw new StartError(`"${odd}" is one file too many. An agent has one .toml file, one .js file, or one of each.`)
+  if (odd !== undefined) throw new StartError(`Unexpected file "${odd}". Give one .toml file, one .js file, or one of each.`)
   const toml = tomlFile === undefined ? '' : await textOf(tomlFile)
   const { config, problems } = parseConfig(toml)
   for (const { severity, line, message } of problems) {
@@ -73,7 +73,7 @@ function readArgs(args: readonly string[]) {
 export async function runAgent({ dataDirectory, ...options }: AgentOptions): Promise<{ stop(): Promise<void> }> {
   const { node, stop } = await openPeer({ ...options, dataDirectory })
   const { name, networkId } = node.status()
-  console.log(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Ctrl-C ends it.`)
+  console.log(`${name} is in room ${networkId.slice(0, 16)}, data in ${dataDirectory}. Press Ctrl-C to stop.`)
   node.subscribe(({ events }) => {
     for (const { text } of events) console.log(text)
   })

@@ -24,9 +24,9 @@ describe('ClassFile', () => {
   })
 
   it.each([
-    ['is cut short', text => text.slice(0, -9)],
-    ['has a form that is not known here', text => text.replace('"version":1', '"version":99')],
-    ['is no object', () => 'null']
+    ['is truncated', text => text.slice(0, -9)],
+    ['has an unknown version', text => text.replace('"version":1', '"version":99')],
+    ['is not a JSON object', () => 'null']
   ])('ignores a file that %s', async (_, spoil) => {
     new ClassFile(folder).write(note(1))
     await vi.waitFor(async () => expect(await readFile(path(), 'utf8')).toContain('Anna'), patience(5000))

@@ -75,7 +75,7 @@ describe('/api/class', () => {
       expect(await post({ teacher, do: split })).toMatchObject({ status: 403, code: 'not-teacher' })
     expect((await get('?wall')).board.experiment).toBeNull()
     expect(await post({ teacher: SECRET, do: split })).toMatchObject({ status: 200 })
-    expect(rests, 'the server’s own node stands still, too').toEqual([true])
+    expect(rests, 'the node of the server is suspended too').toEqual([true])
     await post({ teacher: SECRET, do: { kind: 'normal' } })
     expect(rests).toEqual([true, false])
   })
@@ -91,7 +91,7 @@ describe('/api/class', () => {
     ]
     for (const wrong of refused) expect(await post(wrong)).toMatchObject({ status: 403, code: 'bad-signature' })
     const { token, board } = await post(words(ada, now, fakeStatus.networkId, 'Moth'))
-    expect(board.pupils, 'the chain does not know her yet').toMatchObject([{ publicKey: toHex(ada.publicKey), name: 'Moth' }])
+    expect(board.pupils, 'the student is not registered on the chain yet').toMatchObject([{ publicKey: toHex(ada.publicKey), name: 'Moth' }])
     expect(await post({ token: 'x', since: 0 })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     expect((await post({ token, since: 0, name: 'Ada' })).board.pupils[0].name).toBe('Ada')
     expect(await post({ token, since: 0, name: '\u0000' })).toMatchObject({ status: 400, code: 'bad-name' })
@@ -154,13 +154,13 @@ describe('/api/class', () => {
     // A student sends the first request, before the projector or the teacher has reconnected.
     expect(await post({ token, since: before.serial })).toMatchObject({ status: 403, code: 'unknown-pupil' })
     const after = (await post(words(ada))).board
-    expect(after.serial, 'no page takes it for the one that it has').toBeGreaterThan(before.serial)
+    expect(after.serial, 'clients must not mistake the new board for their cached one').toBeGreaterThan(before.serial)
     expect(after).toMatchObject({ experiment: null, studioLocked: true, removed: [{ name: 'Eve' }], question: { id: board.question.id, answers: 1 } })
     expect(after.pupils.map(({ name, state }) => [name, state])).toEqual([
       ['Ada', 'here'],
       ['Ben', 'asleep']
     ])
-    expect(JSON.parse((await get()).wish.text), 'who is removed stays so; nobody else is held').toMatchObject({
+    expect(JSON.parse((await get()).wish.text), 'the removed student stays removed, and the others are unrestricted').toMatchObject({
       groups: [],
       pause: false,
       out: [toHex(eve.publicKey)]
@@ -169,7 +169,7 @@ describe('/api/class', () => {
     service.end()
     start()
     now += 3_600_000
-    expect((await get()).board, 'that was yesterday').toBeNull()
+    expect((await get()).board, 'the saved class has expired').toBeNull()
   })
 
   it('times out an experiment while the teacher is offline, and lets the teacher end one from another device', async () => {
@@ -177,7 +177,7 @@ describe('/api/class', () => {
     const { token } = await post(words(signerAt(5)))
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })
     now += 200_000
-    expect((await post({ token, since: 0 })).board.experiment, 'it goes on without the teacher').toMatchObject({ name: 'pause' })
+    expect((await post({ token, since: 0 })).board.experiment, 'the experiment continues without the teacher').toMatchObject({ name: 'pause' })
     expect(await post({ teacher: SECRET, do: { kind: 'normal' } })).toMatchObject({ board: { experiment: null, outcome: { name: 'pause' } }, wish: null })
     await post({ teacher: SECRET, do: { kind: 'clear' } })
     await post({ teacher: SECRET, do: { kind: 'begin', name: 'pause' } })

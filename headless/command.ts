@@ -11,18 +11,18 @@ import { userFolder } from './userFolder'
 
 const COMMANDS = `Quorumble: consensus you can poke.
 
-  quorumble [options]           the server, see below
-  quorumble agent [files]       an agent without a browser; quorumble agent --help
-  quorumble mine <settings>     a miner with plots on a disk; quorumble mine --help
-  quorumble page <folder>       writes the page into a folder, for a static host
-  quorumble sim [options]       the simulator; quorumble sim --help
+  quorumble [options]           run the server (options below)
+  quorumble agent [files]       run an agent without a browser; see quorumble agent --help
+  quorumble mine <settings>     run a miner with plots on disk; see quorumble mine --help
+  quorumble page <folder>       copy the web page into a folder for static hosting
+  quorumble sim [options]       run the simulator; see quorumble sim --help
 `
 
 const [command = '', ...rest] = process.argv.slice(2)
 
 async function page(): Promise<void> {
   const [folder, ...more] = rest
-  if (folder === undefined || folder.startsWith('-') || more.length > 0) throw new StartError('Name one folder: quorumble page <folder>.')
+  if (folder === undefined || folder.startsWith('-') || more.length > 0) throw new StartError('Give exactly one folder: quorumble page <folder>.')
   console.log(await (await import('./copyPage')).copyPage(DIST, folder))
 }
 
@@ -51,7 +51,7 @@ async function simulator(): Promise<void> {
 }
 
 async function server(): Promise<void> {
-  if (command !== '' && !command.startsWith('-')) throw new StartError(`There is no command "${command}". Run "quorumble --help" for what there is.`)
+  if (command !== '' && !command.startsWith('-')) throw new StartError(`Unknown command "${command}". Run "quorumble --help" for the list of commands.`)
   if (command === '--help' || command === '-h') console.log(COMMANDS)
   await run(async (store, options) => (await import('./openNode')).openNode(store, options), userFolder())
 }

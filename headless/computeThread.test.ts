@@ -54,7 +54,7 @@ describe('server compute thread', () => {
 
   it('returns the correct verdicts for each batch in order, and caches them', async () => {
     thread = availableParallelism() < 2 ? null : createComputeThread(nodeThread(new URL('./computeEntry.mjs', import.meta.url)), true)
-    const elsewhere = thread ?? { judge: () => Promise.reject(new Error('one processor')) }
+    const elsewhere = thread ?? { judge: () => Promise.reject(new Error('no compute thread on a single-core machine')) }
     const cache = new VerificationCache()
     const { verifier: here, asked } = counted(cache)
     const verifier = createOffloadingVerifier({ cache, here, elsewhere })
@@ -74,7 +74,7 @@ describe('offloading verifier', () => {
 
   it('verifies a small batch on the calling thread', async () => {
     const cache = new VerificationCache()
-    const elsewhere: BatchJudge = { judge: () => Promise.reject(new Error('not for so few')) }
+    const elsewhere: BatchJudge = { judge: () => Promise.reject(new Error('a small batch must not be offloaded')) }
     const { verifier: here, asked } = counted(cache)
     const few = checks(5)
     expect(await createOffloadingVerifier({ cache, here, elsewhere }).verifyAll(few.checks)).toEqual(few.verdicts)
@@ -99,12 +99,12 @@ describe('offloading verifier', () => {
   })
 
   it.each([
-    ['ends before it answers', (events: ThreadEvents) => ({ ...silent, post: () => events.failed() })],
-    ['answers what nobody asked', (events: ThreadEvents) => ({ ...silent, post: () => events.answered(new Uint8Array(1)) })],
+    ['exits before it replies', (events: ThreadEvents) => ({ ...silent, post: () => events.failed() })],
+    ['sends an unexpected reply', (events: ThreadEvents) => ({ ...silent, post: () => events.answered(new Uint8Array(1)) })],
     [
-      'cannot begin',
+      'fails to start',
       () => {
-        throw new Error('no workers in workers here')
+        throw new Error('nested workers are not supported')
       }
     ]
   ])('falls back to local verification permanently when the thread %s', async (_, start) => {

@@ -41,7 +41,7 @@ describe('copyPage', () => {
   it('rejects a folder with unrelated files and leaves it untouched', async () => {
     await mkdir(site())
     await writeFile(join(site(), 'index.html'), '<title>My diary</title>')
-    await expect(copyPage(page(), site())).rejects.toThrow(/holds other files.*new folder/)
+    await expect(copyPage(page(), site())).rejects.toThrow(/contains other files.*new folder/)
     expect(await readdir(site())).toEqual(['index.html'])
     await expect(copyPage(page(), join(site(), 'index.html'))).rejects.toThrow(/cannot be written \(ENOTDIR\)/)
   })

@@ -18,13 +18,13 @@ export async function copyPage(from: string, to: string): Promise<string> {
   try {
     const present = await readdir(to).catch((error: unknown) => ((error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : Promise.reject(error as Error)))
     const index = await readFile(join(to, 'index.html'), 'utf8').catch(() => '')
-    if (present.length > 0 && !OURS.test(index)) throw new StartError(`${to} holds other files. Name a new folder, or an empty one.`)
+    if (present.length > 0 && !OURS.test(index)) throw new StartError(`${to} contains other files. Choose a new folder or an empty one.`)
     // Skip dotfiles, such as the build manifest, which should not be published.
     await cp(from, to, { recursive: true, filter: path => !/(^|[\\/])\./.test(relative(from, path)) })
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     if (error instanceof StartError || code === undefined) throw error
-    throw new StartError(`${to} cannot be written (${code}). Name another folder.`)
+    throw new StartError(`${to} cannot be written (${code}). Choose another folder.`)
   }
-  return `The page is in ${to}. Put that folder on any static host, at the top or below a path.`
+  return `The page is in ${to}. Upload that folder to any static host, at the root or under a subpath.`
 }

@@ -26,71 +26,71 @@ export const ENDPOINTS: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/api/status',
-    what: 'The node at a glance: its network, its agent, head and final block, peers, and whether it may make the next block. The same as `quorumble.status()` in the console.',
+    what: 'Returns a summary of the node: its network, agent, head, last final block and peers, and whether it may propose the next block. This is the same as `quorumble.status()` in the browser console.',
     example: '/api/status'
   },
   {
     method: 'GET',
     path: '/api/agents',
-    what: 'All who are registered, with balance, standing and `nonce`, the number of their next transaction.',
+    what: 'Lists all registered agents with their balance, status and `nonce` (the sequence number of their next transaction).',
     example: '/api/agents'
   },
-  { method: 'GET', path: '/api/peers', what: 'The links of this node, one for each way in which it reaches somebody.', example: '/api/peers' },
-  { method: 'GET', path: '/api/memes', what: 'The memes of the chain, the newest first, with their contents as far as they are kept.', example: '/api/memes' },
-  { method: 'GET', path: '/api/alliances', what: 'Offers and alliances, with their terms and who has signed.', example: '/api/alliances' },
-  { method: 'GET', path: '/api/transactions', what: 'What waits for a block on this node.', example: '/api/transactions' },
+  { method: 'GET', path: '/api/peers', what: 'Lists the connections of this node, with one entry per peer and transport.', example: '/api/peers' },
+  { method: 'GET', path: '/api/memes', what: 'Lists the memes on the chain, newest first, with their content if this node still stores it.', example: '/api/memes' },
+  { method: 'GET', path: '/api/alliances', what: 'Lists alliance offers and alliances, with their terms and signers.', example: '/api/alliances' },
+  { method: 'GET', path: '/api/transactions', what: 'Lists the pending transactions in the mempool of this node.', example: '/api/transactions' },
   {
     method: 'POST',
     path: HAND_IN_PATH,
-    what: 'Takes a transaction that was signed elsewhere: the body is its bytes as hex digits, as `signTransaction` of the [library](SERVER.md#agents-and-scripts) gives them. [`sign.mjs`](examples/sign.mjs) makes a key and signs a registration. The answer 202 means that it waits for a block, not that it is final.',
+    what: 'Submits a transaction that was signed elsewhere. The body is the hex-encoded transaction, as returned by `signTransaction` in the [library](SERVER.md#agents-and-scripts). [`sign.mjs`](examples/sign.mjs) creates a key and signs a registration. Status 202 means that the transaction is in the mempool, not that it is final.',
     example: '/api/transactions'
   },
   {
     method: 'GET',
     path: '/api/blocks/<height or hash>',
-    what: 'A block by its height, its hash, or `final`, the newest final one: header, transactions, who was in line, and both certificates with their signatures. `checkpointHeight` is set if a checkpoint made it final, and not a quorum.',
+    what: 'Returns a block by height, by hash, or as `final` (the latest final block). The response has the header, the transactions, the proposer ranking, and both certificates with their signatures. `checkpointHeight` is set if a recovery checkpoint finalised the block instead of a quorum.',
     example: '/api/blocks/1'
   },
   {
     method: 'GET',
     path: '/api/mining/status',
-    what: 'Whose turn it is, and what became of the turns of this node.',
+    what: 'Returns who may propose the next block, and the outcomes of the recent turns of this node.',
     example: '/api/mining/status'
   },
   {
     method: 'GET',
     path: '/api/space',
-    what: 'The plots of this node: how far each is, since when the room counts it, what an answer costs and what computing it would, what it has done since the start (`record` says it in a sentence), and the share of the room’s space. To an `EventSource` it tells them again whenever something has changed.',
+    what: 'Returns the plots of this node: their progress, when each was registered, the cost of answering a challenge from the plot compared with recomputing it, activity since the start (summarised in `record`), and the node’s share of the room’s space. An `EventSource` client receives a new event whenever this changes.',
     example: '/api/space'
   },
   {
     method: 'GET',
     path: '/api/proof/<subject>',
-    what: 'A file that proves a value up to signatures; `#/proof` on any copy of the page checks it, offline too. Subjects are `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`, `transaction/<block hash>/<place>` and `state/<path>`.',
+    what: 'Returns a proof file that links a value to validator signatures. The `#/proof` screen of any copy of the page can verify it, even offline. The subjects are `head`, `agent/<public key>`, `alliance/<id>`, `meme/<id>`, `block/<height>`, `transaction/<block hash>/<index>` and `state/<path>`.',
     example: '/api/proof/block/1'
   },
   {
     method: 'GET',
     path: '/api/witness/<height or hash>',
-    what: 'A recent block for somebody without the state, as bytes, and what came of running it on them. One visitor at a time; 429 says when to come again. `final` is the newest that can be checked. Where the states around a block are gone the answer is 404.',
+    what: 'Returns the witness of a recent block, with which a client can verify the block without the state, and the result of that verification on the server. Requests are served one at a time, and a 429 response states when to retry. `final` selects the latest block that can be verified. The response is 404 if the states around the block have been pruned.',
     example: '/api/witness/final'
   },
   {
     method: 'GET',
     path: '/api/bootstrap',
-    what: 'What a page or another node needs to join: network id, genesis, and the address of the relay as the client reached it.',
+    what: 'Returns what a page or another node needs to join: the network id, the genesis, and the relay address at the host that the client used.',
     example: '/api/bootstrap'
   },
   {
     method: 'GET',
     path: CLASS_PATH,
-    what: 'The board of the [class](CLASS.md): who is here, what the room is asked, what an experiment does to it and what came of it. Null while there is no class; `?wall` begins one. `?since=<serial>` leaves out a board that has not changed. Pages of students and the teacher speak by POST.',
+    what: 'Returns the board of the [class](CLASS.md): who is present, the current question, and the current experiment and its outcome. The board is null while no class is running, and `?wall` starts one. `?since=<serial>` omits a board that has not changed. The pages of the students and the teacher send their messages by POST.',
     example: '/api/class?wall'
   },
   {
     method: 'GET',
     path: `${CLASS_PATH}/past`,
-    what: 'The boards of the last ten minutes, at most one a second, the oldest first; with `?after=<at>` only later ones.',
+    what: 'Returns the boards of the last ten minutes, oldest first and at most one per second. `?after=<at>` returns only the boards after that time.',
     example: '/api/class/past'
   },
   {
@@ -99,5 +99,5 @@ export const ENDPOINTS: readonly Endpoint[] = [
     what: 'Liveness check: 200 while the node works, otherwise 503 with the reason. A [paused room](SERVER.md#when-the-room-pauses) answers 200 with `paused: true`, because restarting the server would not resume it.',
     example: '/healthz'
   },
-  { method: 'GET', path: '/metrics', what: 'The numbers of the node in the text format of Prometheus.', example: '/metrics' }
+  { method: 'GET', path: '/metrics', what: 'Returns the metrics of the node in the Prometheus text format.', example: '/metrics' }
 ]

@@ -15,7 +15,7 @@ const unique = { time: 1_767_225_600_000, salt: new Uint8Array(32) }
 describe('firstGenesis', () => {
   const authorities = [null, keys[0]!, keys[1]!]
   const cases = MEMBERSHIP_NAMES.flatMap(membership =>
-    authorities.map(authority => ({ membership, authority, who: authority === null ? 'the server' : 'somebody else' }))
+    authorities.map(authority => ({ membership, authority, who: authority === null ? 'the server' : 'another key' }))
   )
 
   it.each(cases)('makes the server the only validator with $membership membership and $who as the authority', ({ membership, authority }) => {
@@ -43,6 +43,6 @@ describe('firstGenesis', () => {
     const open = (): Genesis =>
       firstGenesis({ publicKey: keys[0]!, name: 'Server' }, { ...wishes, membership: 'open', authority: '01'.padEnd(64, '0') }, unique)
     expect(open).toThrow(StartError)
-    expect(open).toThrow(/cannot be opened like this: the authority key/)
+    expect(open).toThrow(/cannot be created with these options: the authority key/)
   })
 })

@@ -66,7 +66,7 @@ export function firstGenesis(founder: Founder, options: Wishes, unique: Pick<Net
       ...age
     })
   )
-  if (!checked.ok) throw new StartError(`The network cannot be opened like this: ${checked.detail}.`)
+  if (!checked.ok) throw new StartError(`The network cannot be created with these options: ${checked.detail}.`)
   return checked.value
 }
 
@@ -78,11 +78,11 @@ export function firstConfig({ family, blockIntervalMs }: Pick<ServerOptions, 'fa
   const mode = family.mode === null ? 0 : (module?.modes.indexOf(family.mode) ?? -1)
   if (module === null || mode < 0) {
     const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
-    throw new StartError(`There is no family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Known: ${known}.`)
+    throw new StartError(`Unknown family or mode "${[family.name, family.mode].filter(Boolean).join(':')}". Choose one of: ${known}.`)
   }
   const set = configWith(module, mode, family.parameters)
   const config = set.ok ? { ...playgroundConfig(set.value), ...pace } : null
   const bad = set.ok ? checkConfig(config!) : set
-  if (config === null || bad !== null) throw new StartError(`The family cannot be set up like this: ${bad!.detail}.`)
+  if (config === null || bad !== null) throw new StartError(`The family settings are invalid: ${bad!.detail}.`)
   return config
 }

@@ -28,7 +28,7 @@ export async function reopenClosedHeights(store: NodeStore): Promise<void> {
   await store.reopenHeights()
   console.error(
     `Warning: --re-anchor lets this key vote again at heights ${stored.final.height + 1} to ${closedUpTo}. ` +
-      'If another node holds what it signed there before, the chain can fork and the key can be penalised for equivocation.'
+      'If another node still has a vote that this key signed at those heights, the chain can fork and the key can be penalised for equivocation.'
   )
 }
 
@@ -54,12 +54,12 @@ export async function forceRestart(node: Pick<HeadlessNode, 'status'>, submit: C
       return `The chain continues (final block ${status.finalHeight}), so no checkpoint was needed.`
   }
   const result = await submit({ kind: 'reanchor' })
-  if (!result.ok) return `The forced restart was refused: ${result.message}`
+  if (!result.ok) return `The forced restart was rejected: ${result.message}`
   const checkpoint = node.status()
   do {
     status = await poll()
     if (status.finalHeight > checkpoint.finalHeight)
-      return `The forced restart succeeded: block ${status.finalHeight} is final, and those present validate from now on.`
+      return `The forced restart succeeded: block ${status.finalHeight} is final, and the connected members are now the validators.`
   } while (status.at < checkpoint.at + checkpoint.room.blockIntervalMs + SETTLE_MS)
   return `The forced restart failed: no block after ${checkpoint.finalHeight} became final. Restart with --re-anchor again, or with --new-network for a new room.`
 }

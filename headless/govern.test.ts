@@ -41,7 +41,7 @@ it('keeps the block interval on a family change unless --block-interval is given
 it('changes only the block interval when --family names the current family, and logs the change', async () => {
   const [asked] = await askedWith('--family', 'midnight', '--block-interval', '3000')
   expect(asked).toMatchObject({ family: 'midnight', mode: 'lowestHash', blockIntervalMs: 3000, parameters: { daily: 0 } })
-  expect(log).toHaveBeenCalledWith('The rules of midnight change; status tells from which height on.')
+  expect(log).toHaveBeenCalledWith('The rules of midnight will change. The node status shows the height at which this takes effect.')
 })
 
 it('submits nothing when the room already has the requested settings', async () => {

@@ -51,8 +51,8 @@ function familyChange(node: NodeRuntime, options: ServerOptions): OperatorWish |
       slotMs,
       parameters: { ...inForce, ...family.parameters }
     },
-    taken: `${stays ? `The rules of ${ruling} change` : `The family changes to ${family.name}`}; status tells from which height on.`,
-    refused: 'The family stays'
+    taken: `${stays ? `The rules of ${ruling} will change` : `The family will change to ${family.name}`}. The node status shows the height at which this takes effect.`,
+    refused: 'The family change was rejected'
   }
 }
 

@@ -113,7 +113,7 @@ describe('GET /api', () => {
     const refused = await get('/api/witness/10')
     expect([refused.body.code, refused.headers.get('retry-after')]).toEqual(['busy', '1'])
     expect((await get('/api/witness/nonsense')).status).toBe(400)
-    expect((await get('/api/status')).status, 'everything else goes on').toBe(200)
+    expect((await get('/api/status')).status, 'other endpoints still respond').toBe(200)
     go()
     expect((await first).status).toBe(200)
     node = fake
@@ -277,7 +277,7 @@ describe('GET /metrics', () => {
     fake.miningNow = { ...fakeMining, winning_slots: [8, 2, 0, 0, 0, 0, 1, 1] }
     expect(await lines()).toEqual(expect.arrayContaining(expected(3)))
     fake.miningNow = { ...fakeMining, my_slot: null }
-    expect(await lines(), 'no slot is no number').toContain('quorumble_mining_my_slot -1')
+    expect(await lines(), 'a missing slot is reported as -1').toContain('quorumble_mining_my_slot -1')
   })
 
   it('responds before the node has started', async () => {

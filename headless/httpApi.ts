@@ -105,12 +105,12 @@ export function createHttpApi(init: HttpApiInit): Handler {
         404,
         {
           code: 'no-such-endpoint',
-          message: `There are ${API_PATHS.join(', ')}.`
+          message: `Unknown endpoint. The API has ${API_PATHS.join(', ')}.`
         },
         OPEN
       )
     } else if (node === null) {
-      sendError(request, response, 503, { code: 'starting', message: 'The node is still starting. Ask again in a second.' }, { ...OPEN, 'retry-after': '1' })
+      sendError(request, response, 503, { code: 'starting', message: 'The node is still starting. Try again in a second.' }, { ...OPEN, 'retry-after': '1' })
     } else if (isClass) await init.classroom!.answer(request, response, path, node)
     else {
       await (route ?? (proof ? proofFile : witness ? blockWitness : blockDetail))({
@@ -128,7 +128,7 @@ export function createHttpApi(init: HttpApiInit): Handler {
 const BAD_BLOCK_ID = {
   ok: false,
   code: 'bad-block-id',
-  message: 'Give a height in decimal digits, a hash of 64 hex digits, or final for the newest final block.'
+  message: 'Invalid block id. Give a decimal height, a hash of 64 hex digits, or "final" for the latest final block.'
 } as const
 
 const API_PATHS = [...new Set(ENDPOINTS.map(({ path }) => path))].filter(path => path.startsWith('/api/'))
@@ -152,10 +152,10 @@ const MAX_TRANSACTION_DIGITS = 2 * 17 * 1024 + 2
 const handIn: Route = async ({ request, response, node }) => {
   const text = await requestBody(request, MAX_TRANSACTION_DIGITS)
   if (text === null)
-    return sendError(request, response, 413, { code: 'body-too-large', message: 'No transaction is that long.' }, { ...OPEN, connection: 'close' })
+    return sendError(request, response, 413, { code: 'body-too-large', message: 'The request body is larger than any valid transaction.' }, { ...OPEN, connection: 'close' })
   const bytes = fromHex(text.trim())
   if (bytes === null || bytes.length === 0)
-    return sendError(request, response, 400, { code: 'bad-hex', message: 'Send the bytes of a signed transaction as hex digits, and nothing else.' }, OPEN)
+    return sendError(request, response, 400, { code: 'bad-hex', message: 'The body must contain only a signed transaction, encoded as hex digits.' }, OPEN)
   const taken = await node.handIn(bytes)
   if (!taken.ok) return sendError(request, response, 400, taken, OPEN)
   sendJson(request, response, 202, taken.value, OPEN)
@@ -172,7 +172,7 @@ const ROUTES: Readonly<Record<string, Route>> = {
         request,
         response,
         503,
-        { code: 'too-many-listeners', message: 'As many listen already as this server serves. Ask without text/event-stream.' },
+        { code: 'too-many-listeners', message: 'Too many event streams are open. Send the request without text/event-stream.' },
         OPEN
       )
     }
@@ -195,7 +195,7 @@ function bootstrap(request: IncomingMessage, response: ServerResponse, node: Hea
       request,
       response,
       400,
-      { code: 'bad-host', message: 'The Host header is not a name or address with a port, so no relay address can be made of it.' },
+      { code: 'bad-host', message: 'The Host header is not a valid host and port, so the relay address cannot be derived from it.' },
       OPEN
     )
   }
@@ -244,7 +244,7 @@ const blockWitness: Route = async ({ request, response, node, parameter, desk })
       request,
       response,
       429,
-      { code: 'busy', message: `Blocks are checked for visitors one at a time, so that the room goes on. Ask again in ${seconds} s.` },
+      { code: 'busy', message: `The server verifies one block at a time, so that the room is not slowed down. Try again in ${seconds} s.` },
       { ...OPEN, 'retry-after': String(seconds) }
     )
   }

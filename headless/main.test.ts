@@ -38,9 +38,9 @@ function expectOneSentence(err: string): void {
 
 describe('npm start: command line and errors', () => {
   it.each([
-    ['a PORT that is no number', { PORT: 'eighty' }, /not a number/],
+    ['a PORT that is not a number', { PORT: 'eighty' }, /not a number/],
     ['a PORT out of range', { PORT: '70000' }, /out of range/],
-    ['a HOST that is not ours', { PORT: '18099', HOST: '203.0.113.7' }, /no address of this machine/],
+    ['a HOST that is not on this machine', { PORT: '18099', HOST: '203.0.113.7' }, /not an address of this machine/],
     ['a data folder that is a file', { PORT: '18098', QUORUMBLE_DATA: main }, /not a directory/]
   ])('reports %s in one line and exits with code 1', async (_, env, message) => {
     const { code, out, err } = await runMain(env)
@@ -78,7 +78,7 @@ describe('npm start with --invite', () => {
     const child = spawn(process.execPath, ['--import', 'tsx', main, ...args], { env: { ...process.env, HOST: '127.0.0.1' } })
     let said = ''
     const told = new Promise<void>((resolve, reject) => {
-      child.once('exit', () => reject(new Error(`ended: ${said}`)))
+      child.once('exit', () => reject(new Error(`The server exited early: ${said}`)))
       for (const stream of [child.stdout, child.stderr])
         stream.on('data', (chunk: Buffer) => {
           said += chunk.toString()

@@ -27,7 +27,7 @@ it('derives each node view once per scrape, and again for the next scrape', asyn
   )
   expect(await metrics.metrics()).toContain('quorumble_height 1\n')
   expect(looks).toEqual({ status: 1, slices: 1, mining: 1 })
-  expect(await metrics.metrics(), 'S055, S093').toContain('event="plotChallenges"} 7')
+  expect(await metrics.metrics()).toContain('event="plotChallenges"} 7')
   await setImmediate()
   expect(await metrics.metrics()).toContain('quorumble_store_blocks 2\n')
   expect(looks).toEqual({ status: 2, slices: 2, mining: 2 })

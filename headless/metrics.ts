@@ -13,10 +13,10 @@ const MAX_SERIES = 128
 
 /** Help texts of the delivery metrics, which count per topic since the start. */
 const DELIVERY_HELP = {
-  messages: 'Own messages that were published.',
-  sent: 'Peers that own messages were handed to, each message and peer counted.',
-  failed: 'Linked peers that an own message could not be handed to.',
-  unheard: 'Own messages that no peer at all was handed.'
+  messages: 'Messages that this node has published.',
+  sent: 'Deliveries of published messages, counted once per message and peer.',
+  failed: 'Failed deliveries of published messages to connected peers.',
+  unheard: 'Published messages that were delivered to no peer.'
 }
 
 /** The parts of a node from which metrics are read. */
@@ -78,34 +78,34 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
   }
 
   gauge('height', 'Height of the head.', n => n.status().height)
-  gauge('final_height', 'Height of the newest final block.', n => n.status().finalHeight)
-  gauge('finality_lag_blocks', 'Blocks between the newest final one and the head.', n => n.status().height - n.status().finalHeight)
+  gauge('final_height', 'Height of the latest final block.', n => n.status().finalHeight)
+  gauge('finality_lag_blocks', 'Number of blocks between the latest final block and the head.', n => n.status().height - n.status().finalHeight)
   gauge('paused', '1 while the room is paused: it has no quorum and cannot recover automatically.', n => (n.status().paused === null ? 0 : 1))
   gauge('paused_missing_validators', 'Validators that a paused room is missing.', n => n.status().paused?.missing.length ?? 0)
   gauge('paused_newcomers', 'Unregistered peers that are waiting in a paused room.', n => n.status().paused?.newcomers ?? 0)
-  gauge('store_blocks', 'Blocks on the disk.', n => n.slices().storage.blocks)
-  gauge('store_used_bytes', 'What the store takes on the disk; -1 where that is unknown.', n => n.slices().storage.usedBytes ?? -1)
-  gauge('store_troubles', 'What is wrong with the store, and what was found amiss at the start.', n => n.slices().storage.troubles.length)
-  gauge('state_cache_states', 'Hot states by root.', n => n.slices().storage.cache.states)
-  gauge('state_cache_hits', 'Older states that were found hot since the start.', n => n.slices().storage.cache.hits)
-  gauge('state_cache_misses', 'Older states that were asked for and not hot any more.', n => n.slices().storage.cache.misses)
+  gauge('store_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
+  gauge('store_used_bytes', 'Disk space used by the store, or -1 if unknown.', n => n.slices().storage.usedBytes ?? -1)
+  gauge('store_troubles', 'Current storage problems, including those found at start-up.', n => n.slices().storage.troubles.length)
+  gauge('state_cache_states', 'States in the in-memory state cache.', n => n.slices().storage.cache.states)
+  gauge('state_cache_hits', 'State cache hits since the start.', n => n.slices().storage.cache.hits)
+  gauge('state_cache_misses', 'State cache misses since the start.', n => n.slices().storage.cache.misses)
   gauge(
     'state_checked_height',
-    'Height of the state whose root was computed once more last; -1: none yet.',
+    'Height of the last state whose root was recomputed as a self-check, or -1 if none.',
     n => n.slices().info.validation.checkedHeight ?? -1
   )
-  gauge('state_mismatch', '1 when that root was not the one in the header.', n => (n.slices().info.validation.mismatch === null ? 0 : 1))
-  gauge('mempool_transactions', 'Transactions that wait for a block.', n => n.status().mempool)
-  gauge('validators', 'Validators of the next height.', n => n.status().quorum.validators)
-  gauge('validator_weight', 'Registered weight of the next height.', n => n.status().quorum.weight)
-  gauge('validator_weight_present', 'Weight heard from in the last rounds.', n => n.status().quorum.present)
+  gauge('state_mismatch', '1 if the recomputed state root differs from the root in the header.', n => (n.slices().info.validation.mismatch === null ? 0 : 1))
+  gauge('mempool_transactions', 'Pending transactions in the mempool.', n => n.status().mempool)
+  gauge('validators', 'Validators at the next height.', n => n.status().quorum.validators)
+  gauge('validator_weight', 'Total validator weight at the next height.', n => n.status().quorum.weight)
+  gauge('validator_weight_present', 'Weight of the validators that were seen in recent rounds.', n => n.status().quorum.present)
   gauge('stored_blocks', 'Blocks in the store.', n => n.slices().storage.blocks)
-  gauge('worst_tick_gap_ms', 'Worst gap between two ticks in the last minute, milliseconds.', n => n.slices().info.worstGapMs)
-  byLabel('signatures', 'Signatures since the start by where the verdict came from: known, here, elsewhere.', 'verdict', n => ({
+  gauge('worst_tick_gap_ms', 'Longest gap between two ticks in the last minute, in milliseconds.', n => n.slices().info.worstGapMs)
+  byLabel('signatures', 'Signature checks since the start, by source: known (cache), here (main thread) or elsewhere (compute thread).', 'verdict', n => ({
     ...n.slices().info.signatures
   }))
   byLabel('peers', 'Peers by transport.', 'transport', n => countBy(n.status().peers.map(peer => peer.transport)))
-  byLabel('round_votes', 'Notarisation votes seen in the running round, by rank of the candidate.', 'rank', n =>
+  byLabel('round_votes', 'Notarisation votes seen in the current round, by candidate rank.', 'rank', n =>
     Object.fromEntries((n.slices().round?.candidates ?? []).map(candidate => [candidate.rank, candidate.votes]))
   )
   byLabel('messages_by_verdict', 'Messages from peers since the start, by verdict.', 'verdict', n => {
@@ -117,15 +117,15 @@ export function createMetrics(running: () => HeadlessNode | null, relaySockets: 
     byLabel(`deliveries_${count}`, DELIVERY_HELP[count], 'topic', n =>
       Object.fromEntries(Object.entries(n.slices().info.deliveries).map(([topic, of]) => [topic, of[count]]))
     )
-  byLabel('events', 'What the node did since the start, by name.', 'event', n => ({ ...n.counters }))
-  gauge('mining_eligible_nodes', 'Agents that may be drawn for the next height.', n => n.mining().eligible_pool_size)
-  gauge('mining_my_slot', "This node's place in the list of the next height: 0 winner, k backup k, -1 none.", n => n.mining().my_slot ?? -1)
+  byLabel('events', 'Node events since the start, by name.', 'event', n => ({ ...n.counters }))
+  gauge('mining_eligible_nodes', 'Agents that are eligible to propose at the next height.', n => n.mining().eligible_pool_size)
+  gauge('mining_my_slot', 'Rank of this node at the next height: 0 for the winner, k for backup k, -1 if unranked.', n => n.mining().my_slot ?? -1)
   gauge('mining_claims_total', 'Turns that this node has claimed since the start.', n => n.mining().claims_total)
   gauge('mining_blocks_produced', 'Claimed blocks that this node has published since the start.', n => n.mining().blocks_produced)
   slotHistogram(registry, node)
   new Gauge({
     name: 'quorumble_relay_sockets',
-    help: 'WebSockets open to the relay.',
+    help: 'Open WebSocket connections to the relay.',
     registers: [registry],
     collect() {
       this.set(relaySockets())
@@ -142,7 +142,7 @@ function slotHistogram(registry: Registry, node: () => Read | null): void {
   const observed: number[] = []
   new Histogram({
     name: 'quorumble_mining_slot_distribution',
-    help: 'Final blocks since the start by the slot that won; those after the first list are in the last bucket.',
+    help: 'Final blocks since the start, by winning slot. Slots beyond the first proposer list fall into the last bucket.',
     buckets: [0, 1, 2, 3, 4, 5, 6],
     registers: [registry],
     collect() {

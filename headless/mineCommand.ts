@@ -4,17 +4,18 @@ import type { ScanName } from '../src/bridge/space'
 import { SCANS } from '../src/node/plots/samplingOf'
 import { readPlot, StartError } from './options'
 
-export const MINE_HELP = `A miner without a browser: it keeps plots on a disk and makes blocks with them, where space decides.
+export const MINE_HELP = `Runs a miner without a browser. It stores plots on disk and uses them to propose blocks in proof-of-space rooms.
 
   quorumble mine <settings.json> [options]
 
-  --plot <MiB>                  keep plots of 1 to 7680 MiB: what is missing is made first
-  --scan <how>                  whole, sample, filter or adaptive: how much of a plot is read for a block; default whole
-  --help                        this text
+  --plot <MiB>                  total plot size, from 1 to 7680 MiB; missing plots are created at start-up
+  --scan <mode>                 how much of a plot to read per block: whole (default), sample, filter or adaptive
+  --help                        show this help
 
-The file has PlotDirectory, PlotMetadataPath, NodeAddress, NodePort, PrivateKeyPath and NetworkId, and as you like MaxConcurrentProofs (1),
-ProofGenerationTimeoutSeconds (60), ConnectionRetryIntervalSeconds (5), MaxConnectionRetries (10) and EnablePerformanceMonitoring (true).
-MaxConcurrentProofs, ProofGenerationTimeoutSeconds and EnablePerformanceMonitoring may be changed while it runs.`
+Required settings: PlotDirectory, PlotMetadataPath, NodeAddress, NodePort, PrivateKeyPath and NetworkId.
+Optional settings, with their defaults: MaxConcurrentProofs (1), ProofGenerationTimeoutSeconds (60),
+ConnectionRetryIntervalSeconds (5), MaxConnectionRetries (10) and EnablePerformanceMonitoring (true).
+MaxConcurrentProofs, ProofGenerationTimeoutSeconds and EnablePerformanceMonitoring can be changed while the miner runs.`
 
 export interface MineOptions {
   file: string
@@ -28,13 +29,13 @@ export function readMineOptions(args: readonly string[]): MineOptions | null {
   if (values.help) return null
   const [file, ...more] = positionals
   if (file === undefined || more.length > 0)
-    throw new StartError('Name one file with settings: quorumble mine <settings.json>. "quorumble mine --help" tells what it holds.')
+    throw new StartError('Give exactly one settings file: quorumble mine <settings.json>. Run "quorumble mine --help" for its format.')
   return { file, plotBytes: readPlot(values.plot), scan: readScan(values.scan) }
 }
 
 function readScan(text: string): ScanName {
   const how = SCANS.find(name => name === text)
-  if (how === undefined) throw new StartError(`A plot cannot be read "${text}". Known are ${SCANS.join(', ')}.`)
+  if (how === undefined) throw new StartError(`Unknown --scan mode "${text}". Choose one of: ${SCANS.join(', ')}.`)
   return how
 }
 

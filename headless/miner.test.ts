@@ -53,10 +53,10 @@ it('warns about plots that are missing since the last start, and about having no
   const list = join(folder, 'known.json')
   await writeFile(list, JSON.stringify({ plots: [{ name: 'a.plot' }, { name: 'b.plot' }] }))
   expect(await missingPlots(list, { plots: [{ name: 'a.plot' }] }, false)).toEqual([
-    'Missing since the last start: b.plot. Put them back, or make new ones with --plot.'
+    'Plots missing since the last start: b.plot. Restore them, or create new ones with --plot.'
   ])
-  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, false)).toEqual([expect.stringMatching(/^There is no plot here; .* --plot 64\.$/)])
-  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, true), 'one is being made').toEqual([])
+  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, false)).toEqual([expect.stringMatching(/^No plot was found, .* --plot 64\.$/)])
+  expect(await missingPlots(join(folder, 'no list'), { plots: [] }, true), 'a plot is about to be created').toEqual([])
 })
 
 it('formats statistics only when performance monitoring is enabled', () => {
@@ -106,12 +106,12 @@ it(
       () => miner.node.mining(),
       ({ recent_claims }) => recent_claims.some(([, { status }]) => status === 'accepted')
     )
-    await expect(mine({ file, plotBytes: null, scan: 'whole' }), 'one at a time').rejects.toThrow()
+    await expect(mine({ file, plotBytes: null, scan: 'whole' }), 'a second miner cannot use the same folder').rejects.toThrow()
     await writeFile(file, JSON.stringify({ ...settings, MaxConcurrentProofs: 2, EnablePerformanceMonitoring: false }))
     await until(space, ({ threads }) => threads === 2)
     await Promise.all([miner.stop(), miner.stop()])
     await miner.stop()
-    for (const words of ['mines in room', 'Settings have been read again'])
+    for (const words of ['is mining in room', 'Settings reloaded'])
       expect(
         said.some(text => text.includes(words)),
         words

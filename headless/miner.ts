@@ -63,7 +63,7 @@ async function keyIn(path: string, networkId: string): Promise<string> {
   const made = newKey({ name: defaultName(new Uint8Array(32).map(() => randomInt(256))), networkId })
   if (!made.ok) throw new StartError(made.message)
   await writeFile(path, made.value, { mode: 0o600, flag: 'wx' }).catch((error: unknown) => {
-    throw new StartError(`The key cannot be kept in ${path} (${codeOf(error)}). Choose a place where files can be written.`)
+    throw new StartError(`The key cannot be saved to ${path} (${codeOf(error)}). Set PrivateKeyPath to a writable location.`)
   })
   return made.value
 }
@@ -95,7 +95,7 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   const room = await untilReached(() => findSharedRoom(addresses), settings)
   if (!room.networkId.startsWith(settings.networkId))
     throw new StartError(
-      `The room at ${addresses[0]} is ${room.networkId.slice(0, 16)}, and NetworkId in ${file} is ${settings.networkId.slice(0, 16)}. Correct one of them.`
+      `The room at ${addresses[0]} has the id ${room.networkId.slice(0, 16)}, but NetworkId in ${file} is ${settings.networkId.slice(0, 16)}. Correct the address or NetworkId.`
     )
   const plots = from(settings.plotDirectory)
   const key = await keyIn(from(settings.privateKeyPath), room.networkId)
@@ -107,7 +107,7 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
   await node.space({ kind: 'scan', how: scan })
   if (plotBytes !== null) await keepPlot(node, plotBytes)
   const { name, networkId } = node.status()
-  console.log(`${name} mines in room ${networkId.slice(0, 16)} with the plots in ${from(settings.plotDirectory)}. Ctrl-C ends it.`)
+  console.log(`${name} is mining in room ${networkId.slice(0, 16)} with the plots in ${from(settings.plotDirectory)}. Press Ctrl-C to stop.`)
   node.subscribe(({ events }) => {
     for (const { text } of events) console.log(text)
   })
@@ -133,9 +133,9 @@ export async function mine({ file, plotBytes, scan }: MineOptions): Promise<Mine
       async changed => {
         settings = { ...settings, ...changed }
         await apply(peer, settings)
-        console.log('Settings have been read again. Paths, address and network hold from the next start on.')
+        console.log('Settings reloaded. Changes to paths, the address and the network take effect after a restart.')
       },
-      (error: unknown) => console.error(`The settings stay as they are. ${(error as Error).message}`)
+      (error: unknown) => console.error(`The settings were not reloaded. ${(error as Error).message}`)
     )
   })
   let ended: Promise<void> | null = null
@@ -188,7 +188,7 @@ export async function missingPlots(path: string, { plots }: Pick<SpaceView, 'plo
     .catch(() => [])
   const gone = known.flatMap(({ name }) => (typeof name === 'string' && !plots.some(plot => plot.name === name) ? [name] : []))
   return [
-    ...(gone.length > 0 ? [`Missing since the last start: ${gone.join(', ')}. Put them back, or make new ones with --plot.`] : []),
-    ...(plots.length === 0 && !makesOne ? ['There is no plot here; the miner has the small one that every agent has. Make one with --plot 64.'] : [])
+    ...(gone.length > 0 ? [`Plots missing since the last start: ${gone.join(', ')}. Restore them, or create new ones with --plot.`] : []),
+    ...(plots.length === 0 && !makesOne ? ['No plot was found, so the miner uses the small default plot that every agent has. Create one with --plot 64.'] : [])
   ]
 }

@@ -39,34 +39,34 @@ describe('readMinerSettings', () => {
   })
 
   it.each([
-    ['S007', 'PlotDirectory'],
-    ['S008', 'PlotMetadataPath'],
-    ['S009', 'NodeAddress'],
-    ['S010', 'NodePort'],
-    ['S011', 'PrivateKeyPath'],
-    ['S012', 'NetworkId']
-  ])('requires %s and names it in the error', (_, name) => {
+    'PlotDirectory',
+    'PlotMetadataPath',
+    'NodeAddress',
+    'NodePort',
+    'PrivateKeyPath',
+    'NetworkId'
+  ])('requires %s and names it in the error', name => {
     expect(() => read({ ...NEEDED, [name]: undefined })).toThrow(new RegExp(`miner.json: ${name} is missing. Add it, for example "${name}": `))
   })
 
   it.each([
-    [{ ...NEEDED, NodePort: 0 }, /NodePort is 0. It should be a whole number from 1 to 65535/],
+    [{ ...NEEDED, NodePort: 0 }, /NodePort is 0. It must be an integer from 1 to 65535/],
     [{ ...NEEDED, NodePort: '8080' }, /NodePort is "8080"/],
     [{ ...NEEDED, MaxConcurrentProofs: 0 }, /MaxConcurrentProofs is 0/],
-    [{ ...NEEDED, MaxConcurrentProofs: 1.5 }, /a whole number/],
+    [{ ...NEEDED, MaxConcurrentProofs: 1.5 }, /an integer/],
     [{ ...NEEDED, ProofGenerationTimeoutSeconds: -1 }, /ProofGenerationTimeoutSeconds is -1/],
     [{ ...NEEDED, ConnectionRetryIntervalSeconds: 0 }, /ConnectionRetryIntervalSeconds is 0/],
     [{ ...NEEDED, MaxConnectionRetries: -1 }, /MaxConnectionRetries is -1/],
-    [{ ...NEEDED, EnablePerformanceMonitoring: 'yes' }, /EnablePerformanceMonitoring is "yes". It should be true or false/],
+    [{ ...NEEDED, EnablePerformanceMonitoring: 'yes' }, /EnablePerformanceMonitoring is "yes". It must be true or false/],
     [{ ...NEEDED, PlotDirectory: '' }, /PlotDirectory is ""/],
     [{ ...NEEDED, NetworkId: 'mainnet' }, /NetworkId is "mainnet". Give at least the first 8 hex digits/],
-    [{ ...NEEDED, PlotFolder: 'x' }, /there is no setting "PlotFolder"/],
-    ['{"PlotDirectory": ', /miner.json is no JSON: /],
-    ['{"PlotDirectory": "D:\\plots"}', /no JSON. In JSON a folder of Windows is written with \/ or with two/],
-    ['{"PlotDirectory": "D:\\\\plots\\new\\old"}', /written with \/ or with two/],
-    ['{“PlotDirectory”: “plots”}', /no JSON. Its quotes are curly/],
-    ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma behind the last setting/],
-    [JSON.stringify(NEEDED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON a folder of Windows/],
+    [{ ...NEEDED, PlotFolder: 'x' }, /unknown setting "PlotFolder"/],
+    ['{"PlotDirectory": ', /miner.json is not valid JSON: /],
+    ['{"PlotDirectory": "D:\\plots"}', /not valid JSON. In JSON, write a Windows path with \/ or with/],
+    ['{"PlotDirectory": "D:\\\\plots\\new\\old"}', /write a Windows path with \/ or with/],
+    ['{“PlotDirectory”: “plots”}', /not valid JSON. It contains curly quotes/],
+    ['{"PlotDirectory": "D:\\\\plots",\n}\n', /a comma after the last setting/],
+    [JSON.stringify(NEEDED).replace('./plots"', 'D:\\temp"'), /PlotDirectory is "D:\\temp". In JSON, write a Windows path/],
     ['[]', /one JSON object/]
   ])('rejects %j with a helpful message', (settings, message) => {
     expect(() => read(settings)).toThrow(message)

@@ -49,7 +49,7 @@ const SETTINGS: Readonly<Record<Name, Rule>> = {
   nodeAddress: { example: '"127.0.0.1"' },
   nodePort: { range: [1, 65_535], example: '8080' },
   privateKeyPath: { example: '"./miner.key"' },
-  networkId: { example: '"5c8b3115", as the Node screen or /api/status shows it' },
+  networkId: { example: '"5c8b3115", as shown on the Node screen or by /api/status' },
   maxConcurrentProofs: { default: 1, range: [1, 64], example: '4' },
   proofGenerationTimeoutSeconds: { default: 60, range: [1, HOUR_S], example: '60' },
   connectionRetryIntervalSeconds: { default: 5, range: [1, HOUR_S], example: '5' },
@@ -62,12 +62,12 @@ const NAMES = Object.keys(SETTINGS) as Name[]
  * as a tab.
  */
 const CONTROL = /\p{Cc}/u
-const BACKSLASHES = 'In JSON a folder of Windows is written with / or with two \\\\, for example "D:/plots"'
+const BACKSLASHES = 'In JSON, write a Windows path with / or with \\\\, for example "D:/plots"'
 /** Common causes of invalid JSON, each with a hint for the operator. The first match is used. */
 const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
-  [/[“”„«»]/, 'Its quotes are curly; a text program makes them so. Type straight ones: "like this"'],
+  [/[“”„«»]/, 'It contains curly quotes, which word processors insert. Use straight quotes: "like this"'],
   [/^(?:[^\\]|\\["\\/bfnrtu])*\\[^"\\/bfnrtu]/, BACKSLASHES],
-  [/,\s*\}\s*$/, 'There is a comma behind the last setting. Delete it']
+  [/,\s*\}\s*$/, 'There is a comma after the last setting. Delete it']
 ]
 /** The shortest accepted prefix of a network id, which is long enough to identify one room. */
 const LEAST_ID_DIGITS = 8
@@ -81,7 +81,7 @@ const written = (name: Name): string => name[0]!.toUpperCase() + name.slice(1)
 export function readMinerSettings(text: string, file: string): MinerSettings {
   const given = parse(text, file)
   for (const key of Object.keys(given))
-    if (!NAMES.some(name => isCalled(name, key))) throw new StartError(`${file}: there is no setting "${key}". There are ${NAMES.map(written).join(', ')}.`)
+    if (!NAMES.some(name => isCalled(name, key))) throw new StartError(`${file}: unknown setting "${key}". The settings are ${NAMES.map(written).join(', ')}.`)
   const values = Object.fromEntries(NAMES.map(name => [name, valueOf(name, given, file)])) as unknown as MinerSettings
   const settings = { ...values, networkId: pastedHex(values.networkId) }
   if (!new RegExp(`^[0-9a-f]{${LEAST_ID_DIGITS},64}$`).test(settings.networkId))
@@ -99,9 +99,9 @@ function parse(text: string, file: string): Record<string, unknown> {
     if (typeof given === 'object' && given !== null && !Array.isArray(given)) return given as Record<string, unknown>
   } catch (error) {
     const cause = CAUSES.find(([pattern]) => pattern.test(text))?.[1]
-    throw new StartError(`${file} is no JSON${cause === undefined ? `: ${(error as Error).message}` : `. ${cause}`}.`)
+    throw new StartError(`${file} is not valid JSON${cause === undefined ? `: ${(error as Error).message}` : `. ${cause}`}.`)
   }
-  throw new StartError(`${file} should be one JSON object with the miner's settings.`)
+  throw new StartError(`${file} must contain one JSON object with the miner's settings.`)
 }
 
 function valueOf(name: Name, given: Record<string, unknown>, file: string): Value {
@@ -116,6 +116,6 @@ function valueOf(name: Name, given: Record<string, unknown>, file: string): Valu
     (range === undefined || (Number.isInteger(value) && (value as number) >= range[0] && (value as number) <= range[1]))
   if (fits && typeof value === 'string' && CONTROL.test(value)) throw new StartError(`${file}: ${written(name)} is ${JSON.stringify(value)}. ${BACKSLASHES}.`)
   if (fits) return value as Value
-  const wanted = range === undefined ? { string: 'a text', boolean: 'true or false' }[kind as 'string'] : `a whole number from ${range[0]} to ${range[1]}`
-  throw new StartError(`${file}: ${written(name)} is ${JSON.stringify(value)}. It should be ${wanted}, for example ${example}.`)
+  const wanted = range === undefined ? { string: 'a non-empty string', boolean: 'true or false' }[kind as 'string'] : `an integer from ${range[0]} to ${range[1]}`
+  throw new StartError(`${file}: ${written(name)} is ${JSON.stringify(value)}. It must be ${wanted}, for example ${example}.`)
 }

@@ -51,11 +51,11 @@ export async function openNode(store: NodeStore, options: OpenOptions, around: (
   const room = options.join === null ? null : await findRoom(options.join)
   const genesisBytes = kept.stored?.genesis ?? room?.genesis ?? (await foundNetwork(store, identity, options))
   const genesis = decodeGenesis(genesisBytes)
-  if (!genesis.ok) throw new StartError(`The network in ${options.dataDirectory} cannot be read. Start with --new-network to put it aside and open a new one.`)
+  if (!genesis.ok) throw new StartError(`The room stored in ${options.dataDirectory} cannot be read. Start with --new-network to set it aside and create a new one.`)
   const networkId = toHex(networkIdOf(genesis.value))
   if (room !== null && room.networkId !== networkId)
     throw new StartError(
-      `${options.dataDirectory} holds another room than the one at ${options.join}. Add --new-network to put it aside, or choose another folder with --data.`
+      `${options.dataDirectory} holds a different room from the one at ${options.join}. Add --new-network to set it aside, or choose another folder with --data.`
     )
   checkRecovery(genesis.value, options)
   if (options.reanchor) await reopenClosedHeights(store)

@@ -47,7 +47,7 @@ describe('readOptions', () => {
     expect(readOptions([], { QUORUMBLE_PLOT: '1' })).toMatchObject({ plotBytes: 1 << 20 })
     expect(readOptions(['--plot', '512'], {})).toMatchObject({ plotBytes: 1 << 29 })
     expect(readOptions(['--plot', '7680'], {})).toMatchObject({ plotBytes: 15 * 2 ** 29 })
-    for (const wrong of ['0', '7681', '1.5', '64 MB', '-1']) expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole MiB from 1 to 7680')
+    for (const wrong of ['0', '7681', '1.5', '64 MB', '-1']) expect(() => readOptions([`--plot=${wrong}`], {})).toThrow('whole number of MiB from 1 to 7680')
   })
 
   it('accepts the common spellings of a boolean variable and rejects others', () => {
@@ -156,7 +156,7 @@ describe('readOptions', () => {
     writeFileSync(file, 'open sesame\r\nfor the server in room 4\n')
     expect(read()).toBe('open sesame')
     truncateSync(file, 2 ** 40)
-    expect(read).toThrow('longer than any passphrase')
+    expect(read).toThrow('too large to be a passphrase file')
     rmSync(folder, { recursive: true })
   })
 
@@ -174,16 +174,16 @@ describe('readOptions', () => {
     [['--block-interval', '1'], {}, /block interval/],
     [['--role', 'king'], {}, /role "king".*archive, full/],
     [['--bloc', '1'], {}, /--bloc.*--help/],
-    [['--anchor-after', 'soon'], {}, /before the server goes on is "soon".*10 to 86400, or off/],
-    [['--recovery', 'forced'], {}, /"forced" is not known.*none, proven, crash-safe/],
+    [['--anchor-after', 'soon'], {}, /--anchor-after is "soon".*10 to 86400, or off/],
+    [['--recovery', 'forced'], {}, /Unknown recovery mode "forced".*none, proven, crash-safe/],
     [['--membership', 'stake'], { QUORUMBLE_RECOVERY: 'crash-safe' }, /weaker than --membership stake allows/],
     [['--leak', '40', '--recovery', 'proven'], {}, /needs an authority/],
     [['--reopen', 'node-until-x', '--new-network'], {}, /Give only one/],
     [['--anchor-after', '9'], {}, /10 to 86400/],
     [['--leak', '23'], {}, /leak.*24 to 56/],
     [[], { QUORUMBLE_LEAK: 'soon' }, /leak is "soon"/],
-    [['--leak', '40', '--authority', 'ab'.repeat(32)], {}, /by its authority or by a leak/],
-    [['--invite', 'ada'], {}, /"ada" is no guest.*64 hex digits/],
+    [['--leak', '40', '--authority', 'ab'.repeat(32)], {}, /through an authority or a leak/],
+    [['--invite', 'ada'], {}, /"ada" is not a valid guest.*64 hex digits/],
     [['extra'], {}, /--help/]
   ] as const)('rejects %j %j with a helpful message', (args, env, message) => {
     expect(() => readOptions(args, env)).toThrow(StartError)
@@ -198,6 +198,6 @@ describe('readOptions', () => {
     })
     expect(readOptions([], { QUORUMBLE_FAMILY: 'chaos' })?.family).toEqual({ name: 'chaos', mode: null, parameters: {} })
     for (const text of ['vision,backups', 'vision,backups=x', 'vision:a:b', ',backups=3'])
-      expect(() => readOptions(['--family', text], {})).toThrow('The family is')
+      expect(() => readOptions(['--family', text], {})).toThrow('--family is')
   })
 })

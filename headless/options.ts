@@ -155,47 +155,47 @@ const FLAGS = {
 /** The default data folder when the server runs from a source checkout. */
 export const DATA_DIRECTORY = './data'
 
-export const HELP = `Quorumble server: serves the page, relays between tabs, and takes part as a node that keeps all blocks.
+export const HELP = `Quorumble server: serves the page, relays messages between tabs, and runs a node that stores all blocks.
 
-  npm start -- [options]        or by environment
+  npm start -- [options]        (options can also be set by the environment variables below)
 
-  --port <number>               PORT                       TCP port, default 8080
-  --host <address>              HOST                       default 127.0.0.1; 0.0.0.0 lets the whole local network in
-  --data <folder>               QUORUMBLE_DATA             keys and blocks, default ${DATA_DIRECTORY}
-  --new-network                 QUORUMBLE_NEW_NETWORK=1    put the old data aside and open a new network
+  --port <number>               PORT                       TCP port (default: 8080)
+  --host <address>              HOST                       address to listen on (default: 127.0.0.1); 0.0.0.0 allows the local network
+  --data <folder>               QUORUMBLE_DATA             folder for keys and blocks (default: ${DATA_DIRECTORY})
+  --new-network                 QUORUMBLE_NEW_NETWORK=1    set the current room aside and create a new one
   --reopen <folder name>                                   set the current room aside and return to one that was set aside earlier
   --no-auto-new-room            QUORUMBLE_AUTO_NEW_ROOM=0  keep a paused room; by default the server starts a new one when the pause has
                                                            lasted two minutes, no class is running and a newcomer is waiting
-  --join <address>              QUORUMBLE_JOIN             be a further server of the room of that one, for example http://192.168.0.7:8080
-  --block-interval <ms>         QUORUMBLE_BLOCK_INTERVAL   for a new network, or with --family
-  --family <name[:mode]>        QUORUMBLE_FAMILY           chaos, midnight, spacetime or vision; a running network changes to it.
-                                                           Its parameters may follow: --family vision,backups=3,jitterMaxMs=200
-  --membership <kind>           QUORUMBLE_MEMBERSHIP       open, invited, stake or space; for a new network only
-  --authority <public key>      QUORUMBLE_AUTHORITY        who may change a new network; default: this server
-  --invite <key[=name],...>                                lets these agents in where membership is by invitation and this server is the authority;
-                                                           their Node screen shows the key
-  --leak <heights>              QUORUMBLE_LEAK             a new network without an authority: after so many heights (24 to 56) without
+  --join <address>              QUORUMBLE_JOIN             join the room of another server, for example http://192.168.0.7:8080
+  --block-interval <ms>         QUORUMBLE_BLOCK_INTERVAL   time between blocks; applies to a new room, or together with --family
+  --family <name[:mode]>        QUORUMBLE_FAMILY           chaos, midnight, spacetime or vision; an existing room switches to it.
+                                                           Parameters may follow: --family vision,backups=3,jitterMaxMs=200
+  --membership <kind>           QUORUMBLE_MEMBERSHIP       who may vote in a new room: open, invited, stake or space
+  --authority <public key>      QUORUMBLE_AUTHORITY        the key that may reconfigure a new room (default: this server)
+  --invite <key[=name],...>                                invite these agents, if membership is by invitation and this server is the authority.
+                                                           An agent's Node screen shows its key
+  --leak <heights>              QUORUMBLE_LEAK             create a room without an authority. After this many heights (24 to 56) without
                                                            a final block, those present vote alone if they hold more than half of the weight.
                                                            One member on both sides of a partition, even an honest one, can fork the chain
-  --no-carry-on                 QUORUMBLE_CARRY_ON=0       a new network does not go on by itself when people leave, and one of an
-                                                           earlier release keeps its rules, for peers with earlier releases
+  --no-carry-on                 QUORUMBLE_CARRY_ON=0       stay compatible with earlier releases: a new room does not continue automatically
+                                                           when validators leave, and an existing room keeps its older rules
   --recovery <mode>             QUORUMBLE_RECOVERY         automatic recovery: none, proven or crash-safe. The default is crash-safe in open
                                                            rooms and proven in others; only a stricter mode can be chosen
-  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     force a restart after this long without a quorum, default off.
+  --anchor-after <seconds|off>  QUORUMBLE_ANCHOR_AFTER     force a restart after this long without a quorum (default: off).
                                                            This can discard final blocks
-  --plot <MiB>                  QUORUMBLE_PLOT             keep plots of 1 to 7680 MiB in the data folder, for families in which space decides
-  --role <archive|full>         QUORUMBLE_ROLE             archive keeps all blocks (default), full those since its oldest snapshot
+  --plot <MiB>                  QUORUMBLE_PLOT             store 1 to 7680 MiB of plots in the data folder, for proof-of-space families
+  --role <archive|full>         QUORUMBLE_ROLE             archive (default) keeps all blocks; full prunes those below its oldest snapshot
   --re-anchor                                              force a paused room to restart with those present. History is kept, but blocks
                                                            finalised elsewhere would be lost
-  --export <file>               write the whole node to a file and end; with --with-key its key, too
-  --import <file>               take a whole node in from such a file and end; all of it is checked before
-  --record <file>               QUORUMBLE_RECORD           write down all that this node takes in, without its key
-  --relive <file>                                          live that life again with the key of the data folder, compare every step, and end
-  --open-key                                               the key has been under a passphrase; from now on it is in the open
-                                QUORUMBLE_PASSPHRASE       over the key: in the data folder, from this start on, and in such a file
+  --export <file>                                          export the node to a file and exit; add --with-key to include its key
+  --import <file>                                          verify an exported node, import it and exit
+  --record <file>               QUORUMBLE_RECORD           record all inputs of this node to a file; the key is not included
+  --relive <file>                                          replay a recording with the key in the data folder, compare every step and exit
+  --open-key                                               remove the passphrase and store the key unencrypted
+                                QUORUMBLE_PASSPHRASE       encrypts the key in the data folder (from this start on) and in exported files
                                 QUORUMBLE_PASSPHRASE_FILE  a file whose first line is the passphrase
-  --version                     the version of this program
-  --help                        this text`
+  --version                     print the version
+  --help                        show this help`
 
 /**
  * @param args the arguments after the executable and the script
@@ -254,7 +254,7 @@ function refuseContradictions({ leakAfter, membership, newNetwork, recovery, reo
 
 function readRecovery(text: string | undefined): RecoveryMode | undefined {
   const mode = RECOVERY_MODES.find(each => each === text)
-  if (text && mode === undefined) throw new StartError(`The recovery mode "${text}" is not known. Choose one of: ${RECOVERY_MODES.join(', ')}.`)
+  if (text && mode === undefined) throw new StartError(`Unknown recovery mode "${text}". Choose one of: ${RECOVERY_MODES.join(', ')}.`)
   return mode
 }
 
@@ -289,7 +289,7 @@ function refuseLost(env: Readonly<Record<string, string | undefined>>): void {
   if (lost === undefined) return
   // PowerShell strips `--` from the arguments of a script, and `npm` is a script there.
   const npm = env.PSModulePath === undefined ? 'npm' : 'npm.cmd'
-  throw new StartError(`npm has kept --${lost} for itself. Put two dashes before the options: ${npm} start -- --${lost}`)
+  throw new StartError(`npm consumed --${lost} instead of passing it to the server. Put two dashes before the options: ${npm} start -- --${lost}`)
 }
 
 function readAnchorAfter(text: string | undefined): number | null | undefined {
@@ -298,7 +298,7 @@ function readAnchorAfter(text: string | undefined): number | null | undefined {
   const { min, max } = ANCHOR_AFTER_S
   const seconds = Number(text)
   if (/^\d+$/.test(text) && seconds >= min && seconds <= max) return seconds * 1000
-  throw new StartError(`The time before the server goes on is "${text}". Give whole seconds from ${min} to ${max}, or off, for example --anchor-after 120.`)
+  throw new StartError(`--anchor-after is "${text}". Give a whole number of seconds from ${min} to ${max}, or off, for example --anchor-after 120.`)
 }
 
 /**
@@ -309,12 +309,12 @@ export function readPlot(text: string | undefined): number | null {
   if (!text) return null
   const bytes = Number(text) * 1024 * 1024
   if (/^\d+$/.test(text) && bytes >= PLOT_BYTES.least && bytes <= MOST_SPACE_BYTES) return bytes
-  throw new StartError(`The size of the plot is "${text}". Give whole MiB from 1 to 7680, for example --plot 64.`)
+  throw new StartError(`The plot size is "${text}". Give a whole number of MiB from 1 to 7680, for example --plot 64.`)
 }
 
 function readRole(text: string | undefined): Role {
   const role = ROLES.find(each => each === (text || 'archive'))
-  if (role === undefined) throw new StartError(`The role "${text}" is not known. Choose one of: ${ROLES.join(', ')}.`)
+  if (role === undefined) throw new StartError(`Unknown role "${text}". Choose one of: ${ROLES.join(', ')}.`)
   return role
 }
 
@@ -349,15 +349,15 @@ function readInterval(text: string): number {
   const { min, max } = BLOCK_INTERVAL_MS
   const interval = Number(text)
   if (/^\d+$/.test(text) && interval >= min && interval <= max) return interval
-  throw new StartError(`The block interval is "${text}". Give whole milliseconds from ${min} to ${max}, for example --block-interval 2000.`)
+  throw new StartError(`The block interval is "${text}". Give a whole number of milliseconds from ${min} to ${max}, for example --block-interval 2000.`)
 }
 
 function readLeak(text: string | undefined, authority: string | undefined): number | null {
   if (!text) return null
   const heights = Number(text)
   if (!/^\d+$/.test(text) || heights < LEAK_HEIGHTS.min || heights > LEAK_HEIGHTS.max)
-    throw new StartError(`The leak is "${text}". Give whole heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`)
-  if (authority) throw new StartError('A network goes on without a quorum by its authority or by a leak, not by both: leave out --authority or --leak.')
+    throw new StartError(`--leak is "${text}". Give a whole number of heights from ${LEAK_HEIGHTS.min} to ${LEAK_HEIGHTS.max}, for example --leak 40.`)
+  if (authority) throw new StartError('A room recovers from a lost quorum through an authority or a leak, but not both. Leave out --authority or --leak.')
   return heights
 }
 
@@ -369,19 +369,19 @@ function readFamily(text: string | undefined): ServerOptions['family'] {
   const parameters = changes.map(change => /^(\w+)=(\d+)$/.exec(change.trim()))
   if (name && rest.length === 0 && parameters.every(found => found !== null))
     return { name, mode: mode ? mode : null, parameters: Object.fromEntries(parameters.map(([, parameter, value]) => [parameter!, Number(value)])) }
-  throw new StartError(`The family is "${text}". Give a name, name:mode, or parameters after it, for example --family vision,backups=3.`)
+  throw new StartError(`--family is "${text}". Give a name or name:mode, optionally followed by parameters, for example --family vision,backups=3.`)
 }
 
 function readMembership(text: string | undefined): Membership | null {
   if (!text) return null
   const known = MEMBERSHIP_NAMES.find(name => name === text)
   if (known !== undefined) return known
-  throw new StartError(`The membership is "${text}". Known are ${MEMBERSHIP_NAMES.join(', ')}.`)
+  throw new StartError(`Unknown membership "${text}". Choose one of: ${MEMBERSHIP_NAMES.join(', ')}.`)
 }
 
 function readTransfer(exported: string | undefined, imported: string | undefined, withKey: boolean): ServerOptions['transfer'] {
-  if (exported !== undefined && imported !== undefined) throw new StartError('--export and --import are two commands. Give one of them.')
-  if (withKey && exported === undefined) throw new StartError('--with-key belongs to --export. Give --export <file>, or leave it out.')
+  if (exported !== undefined && imported !== undefined) throw new StartError('--export and --import cannot be combined. Give only one of them.')
+  if (withKey && exported === undefined) throw new StartError('--with-key requires --export. Add --export <file>, or leave out --with-key.')
   if (exported !== undefined) return { kind: 'export', file: exported, withKey }
   return imported === undefined ? null : { kind: 'import', file: imported }
 }
@@ -393,16 +393,16 @@ function readPassphrase(env: Readonly<Record<string, string | undefined>>): Pick
   let bytes: Buffer
   try {
     if (statSync(file).size > MAX_PASSPHRASE_FILE_BYTES)
-      throw new StartError(`${file} is longer than any passphrase. Look at QUORUMBLE_PASSPHRASE_FILE, and write the passphrase in the first line.`)
+      throw new StartError(`${file} is too large to be a passphrase file. Set QUORUMBLE_PASSPHRASE_FILE to a file whose first line is the passphrase.`)
     bytes = readFileSync(file)
   } catch (error) {
     if (error instanceof StartError) throw error
-    throw new StartError(`The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Look at QUORUMBLE_PASSPHRASE_FILE.`)
+    throw new StartError(`The passphrase cannot be read from ${file} (${(error as NodeJS.ErrnoException).code}). Check QUORUMBLE_PASSPHRASE_FILE.`)
   }
   const text = fileText(bytes)
   if (text === null) throw new StartError(notUnicode(file))
   const passphrase = text.split('\n', 1)[0]!
-  if (passphrase === '') throw new StartError(`The first line of ${file} is empty. It should be the passphrase.`)
+  if (passphrase === '') throw new StartError(`The first line of ${file} is empty. Put the passphrase on that line.`)
   // The second candidate covers a file that was in a legacy encoding and has since been converted
   // to UTF-8, as this release requires.
   const misread = [bytes.toString('utf8').split(/\r?\n/, 1)[0]!, passphrase.replaceAll(/[^\0-\x7f]/gu, '\ufffd')].filter(each => each !== passphrase)
@@ -417,7 +417,7 @@ function readInvited(text: string | undefined): ServerOptions['invited'] {
     const [named, ...name] = part.split('=')
     const publicKey = pastedHex(named!)
     if (!PUBLIC_KEY.test(publicKey))
-      throw new StartError(`"${part}" is no guest. Give the 64 hex digits of a public key and, if you like, a name: --invite <key>=Ada,<key>=Ben.`)
+      throw new StartError(`"${part}" is not a valid guest. Give the 64 hex digits of a public key and an optional name: --invite <key>=Ada,<key>=Ben.`)
     return { publicKey, name: name.join('=').trim() || `Guest-${publicKey.slice(0, 4)}` }
   })
 }
@@ -426,5 +426,5 @@ function readAuthority(text: string | undefined): string | null {
   if (!text) return null
   const publicKey = pastedHex(text)
   if (PUBLIC_KEY.test(publicKey)) return publicKey
-  throw new StartError('The authority is named by the 64 hex digits of its public key; the Node screen of its tab shows them.')
+  throw new StartError('--authority must be a public key of 64 hex digits. The Node screen shows the key of a tab.')
 }

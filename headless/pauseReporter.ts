@@ -38,7 +38,7 @@ function missingText({ missing }: PauseView): string {
   // Names come from visitors, and must not carry escape sequences or reorder the line.
   const names = missing.slice(0, MAX_NAMES).map(({ name }) => name.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ''))
   const more = missing.length > MAX_NAMES ? ` and ${missing.length - MAX_NAMES} more` : ''
-  return `Missing validators: ${names.join(', ')}${more}. It resumes when enough of them return.`
+  return `Missing validators: ${names.join(', ')}${more}. The room resumes when enough of them return.`
 }
 
 function choices({ room }: Status): string[] {

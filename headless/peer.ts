@@ -118,7 +118,7 @@ async function joinNetwork({ secretKey }: Identity, { networkId, relays }: Room,
     })
   } catch (error) {
     if (own.length === 0) throw error
-    throw new StartError(`A relay under "peers" has no address that can be read (${(error as Error).message}). Correct it, or leave it out.`)
+    throw new StartError(`A relay address under "peers" is invalid (${(error as Error).message}). Correct or remove it.`)
   }
 }
 
@@ -137,13 +137,13 @@ async function openStoreOf(key: string, dataDirectory: string | null, networkId:
   if (!file.ok) throw new StartError(file.detail)
   const { identity, promised } = file.value
   const store = await openStore(dataDirectory, networkId)
-  const found = { nobody: false }
+  const lookup = { wasEmpty: false }
   const kept = await store.identity(() => {
-    found.nobody = true
+    lookup.wasEmpty = true
     return identity
   })
   const isOther = agentIdText(kept) !== agentIdText(identity)
-  if (!isOther && !(found.nobody && promised?.promises !== 0)) return store
+  if (!isOther && !(lookup.wasEmpty && promised?.promises !== 0)) return store
   await store.replaceIdentity(identity, silenceOf(file.value, networkId, 0))
   await store.close()
   return openStore(dataDirectory, networkId)
@@ -154,7 +154,7 @@ function freshIdentity(name: string | null): Identity {
   const secretKey = getRandomValues(new Uint8Array(32))
   if (name === null) return { secretKey, name: defaultName(publicKeyOf(secretKey)) }
   const checked = checkName(name)
-  if (!checked.ok) throw new StartError(`"${name.slice(0, 64)}" cannot be a name here: ${checked.detail}.`)
+  if (!checked.ok) throw new StartError(`"${name.slice(0, 64)}" is not a valid name: ${checked.detail}.`)
   return { secretKey, name: checked.value }
 }
 

@@ -24,7 +24,7 @@ const whole = async thread => {
 }
 
 it('serves a plot from a worker thread, and recovers it after a restart with a truncated file', async () => {
-  expect(await serverPlots(folder, owner, true), 'nothing is kept yet').toBeNull()
+  expect(await serverPlots(folder, owner, true), 'no plots are stored yet').toBeNull()
   const first = await serverPlots(folder, owner, false)
   expect(await first.thread.open(owner)).toBe('disk')
   await first.thread.make(plotSeedAt(1), LEAVES)
@@ -60,6 +60,6 @@ it('creates only the requested plots that do not exist yet', async () => {
   expect(await wishesFor(6 * MIB, [plot(2, 'whole'), plot(1, 'whole')], 6 * MIB)).toEqual([{ kind: 'make', bytes: 4 * MIB }])
   expect(said).not.toHaveBeenCalled()
   await wishesFor(6 * MIB, [], 2 * MIB)
-  expect(said.mock.calls).toEqual([[expect.stringMatching(/^For blocks this room counts 2 MiB of one agent\..*leavesPerOwner=24576$/)]])
+  expect(said.mock.calls).toEqual([[expect.stringMatching(/^This room counts only 2 MiB per agent .*leavesPerOwner=24576$/)]])
   said.mockRestore()
 })

@@ -54,7 +54,7 @@ export function beginThread(folder: string): { thread: PlotThread; end: () => vo
  */
 export async function keepPlot(node: Pick<NodeRuntime, 'space'>, bytes: number): Promise<void> {
   const found = await node.space(null)
-  if (!found.ok) return console.error(`The plot is not made. ${found.message}`)
+  if (!found.ok) return console.error(`The plot could not be created. ${found.message}`)
   const { plots, sizes, countedBytes } = found.value
   const size = Math.min(bytes, sizes.at(-1) ?? bytes)
   const alike = plots.filter(({ leaves }) => leaves === leavesFor(size))
@@ -63,10 +63,10 @@ export async function keepPlot(node: Pick<NodeRuntime, 'space'>, bytes: number):
   if (lacking > 0) wishes.push({ kind: 'make', bytes: lacking * size })
   for (const wish of wishes) {
     const begun = await node.space(wish)
-    if (!begun.ok) console.error(`The plot is not made. ${begun.message}`)
+    if (!begun.ok) console.error(`The plot could not be created. ${begun.message}`)
   }
   if (countedBytes !== null && bytes > countedBytes)
     console.error(
-      `For blocks this room counts ${countedBytes / PLOT_BYTES.least} MiB of one agent. Whoever opens a room chooses how much: --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
+      `This room counts only ${countedBytes / PLOT_BYTES.least} MiB per agent when it selects proposers. The room's operator can raise the limit with --family spacetime,leavesPerOwner=${bytes / HASH_BYTES / PAGE_LEAVES}`
     )
 }

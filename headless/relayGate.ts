@@ -82,8 +82,8 @@ export class RelayGate {
     client.on('error', () => client.destroy())
     const address = request.socket.remoteAddress ?? 'unknown'
     const port = this.relayPort()
-    const refusal = this.refusal(request, address, port)
-    if (refusal || port === null) return refuse(client, refusal ?? '503 Service Unavailable')
+    const rejection = this.refusal(request, address, port)
+    if (rejection || port === null) return refuse(client, rejection ?? '503 Service Unavailable')
     this.count(client, address)
     this.splice(request, client as Socket, head, port)
   }

@@ -31,10 +31,10 @@ export async function relive(options: ServerOptions, file: string): Promise<stri
     const { core, steps, isLegacy, difference } = play(file, () => playBack(linesInFile(file), { signer: createSigner(secretKey, nodeFastSign), verifier }))
     if (difference !== null)
       throw new StartError(
-        `Step ${difference.step} of ${steps} comes out otherwise than recorded: the code has changed since, the file was altered, or the key is another one.${isLegacy ? ` ${LEGACY_RECOVERY}` : ''}`
+        `Step ${difference.step} of ${steps} differs from the recording: the code has changed, the file was altered, or the key is different.${isLegacy ? ` ${LEGACY_RECOVERY}` : ''}`
       )
     const { height, hash } = core.tree.final
-    return `${steps} steps lived again, and every one came out the same. Final block #${height}, ${hash}.${isLegacy ? ` ${LEGACY_WAKE_UPS}` : ''}`
+    return `${steps} steps replayed, and all of them match the recording. Final block #${height}, ${hash}.${isLegacy ? ` ${LEGACY_WAKE_UPS}` : ''}`
   } finally {
     await store.close()
   }

@@ -79,7 +79,7 @@ export async function sendFile(request: IncomingMessage, response: ServerRespons
 export function sendNotFoundPage(request: IncomingMessage, response: ServerResponse, pageIsBuilt: boolean): void {
   const why = pageIsBuilt
     ? '<p>There is nothing at this address.</p><p><a href="/">Open Quorumble</a></p>'
-    : '<p>The server runs, but the page is not built yet. Run <code>npm run build</code>, or start with <code>npm start</code>.</p>'
+    : '<p>The server is running, but the page is not built yet. Run <code>npm run build</code>, or start with <code>npm start</code>.</p>'
   const html = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Not found · Quorumble</title><h1>Not found</h1>${why}</html>`
   send(request, response, 404, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' }, html)
 }

@@ -33,10 +33,10 @@ export async function findRoom(address: string): Promise<Room> {
   const url = addressOf(address)
   const answer = await ask(new URL('api/bootstrap', url))
   const room = readRoom(answer)
-  if (room === null) throw new StartError(`${url.origin} answers, but not as a Quorumble server does. Give the address under which its page opens.`)
+  if (room === null) throw new StartError(`${url.origin} responded, but it is not a Quorumble server. Give the address at which the Quorumble page opens.`)
   const wanted = /^#\/room\/([0-9a-f]{64})/.exec(url.hash)?.[1]
   if (wanted !== undefined && wanted !== room.networkId)
-    throw new StartError(`The server at ${url.origin} has another room now than this invitation names. Ask for a new link, or give the address alone.`)
+    throw new StartError(`The server at ${url.origin} no longer hosts the room in this invitation. Ask for a new link, or give only the server address.`)
   return room
 }
 
@@ -51,7 +51,7 @@ export async function findSharedRoom(addresses: readonly string[]): Promise<Room
   const [room] = rooms
   if (room === undefined) throw (answers[0] as PromiseRejectedResult).reason
   if (rooms.some(({ networkId }) => networkId !== room.networkId))
-    throw new StartError(`The servers at ${addresses.join(' and ')} have different rooms. Name those of one room.`)
+    throw new StartError(`The servers at ${addresses.join(' and ')} host different rooms. List only servers of the same room.`)
   return { ...room, relays: [...new Set(rooms.flatMap(({ relays }) => relays))] }
 }
 
@@ -59,7 +59,7 @@ function addressOf(given: string): URL {
   // Strip the punctuation around an address that was copied from a sentence or an email.
   const text = given.trim().replace(/^[<"']+|[.,;>"')]+$/g, '')
   const whole = /^https?:\/\//i.test(text) ? text : `http://${text}`
-  if (!URL.canParse(whole)) throw new StartError(`"${text}" is no address. Give that of a server's page, for example http://127.0.0.1:8080.`)
+  if (!URL.canParse(whole)) throw new StartError(`"${text}" is not a valid address. Give the address of a server's page, for example http://127.0.0.1:8080.`)
   return new URL(whole)
 }
 
@@ -69,7 +69,7 @@ async function ask(url: URL): Promise<string> {
     const response = await fetch(url, { signal: AbortSignal.timeout(ANSWER_MS) }).catch((error: unknown) => {
       const { cause, message } = error as Error
       const why = (cause as NodeJS.ErrnoException | undefined)?.code ?? message
-      throw new StartError(`No server answers at ${url.origin} (${why}). Start it, or look at the address.`)
+      throw new StartError(`No server responds at ${url.origin} (${why}). Start the server, or check the address.`)
     })
     if (response.status !== 503 || Date.now() > until) return response.text()
     await new Promise(resolve => setTimeout(resolve, AGAIN_MS))

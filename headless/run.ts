@@ -57,7 +57,7 @@ export function onEnd(stop: () => Promise<void>): void {
     if (stopping) return
     stopping = true
     setTimeout(() => {
-      console.error(`It did not stop within ${STOP_TIMEOUT_MS / 1000} s and was ended.`)
+      console.error(`Shutdown did not finish within ${STOP_TIMEOUT_MS / 1000} s, so the process was terminated.`)
       process.exit(1)
     }, STOP_TIMEOUT_MS).unref()
     stop().then(

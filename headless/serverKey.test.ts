@@ -60,7 +60,7 @@ describe('server key', () => {
       const earlier = (await readFile(file, 'utf8')).split(/\r?\n/, 1)[0]!
       const key = await start(earlier)
       expect(await start(passphrase, false, [...misread])).toBe(key)
-      expect(await start('Grüße an alle'), 'from now on it is under the right one').toBe(key)
+      expect(await start('Grüße an alle'), 'the key is now encrypted with the correct passphrase').toBe(key)
       expect(await start('Grüße an alle', true)).toBe(key)
     }
     await writeFile(file, 'Grüße an alle\n', 'latin1')

@@ -38,8 +38,8 @@ async function opensWith(store: NodeStore, { dataDirectory, misread = [], passph
   for (const other of misread) if ((await unlockStore(store, other)).ok) return other
   throw new StartError(
     opened.code === 'needs-passphrase'
-      ? `${opened.detail} Give it as QUORUMBLE_PASSPHRASE, or put another folder in place of ${dataDirectory} with --data.`
-      : `${opened.detail} It is read from QUORUMBLE_PASSPHRASE or QUORUMBLE_PASSPHRASE_FILE.`
+      ? `${opened.detail} Set QUORUMBLE_PASSPHRASE, or use --data to choose a folder other than ${dataDirectory}.`
+      : `${opened.detail} Check QUORUMBLE_PASSPHRASE or QUORUMBLE_PASSPHRASE_FILE.`
   )
 }
 
@@ -59,7 +59,7 @@ export async function openServerKey(store: NodeStore, options: KeyOptions & Pick
   const changed = await changePassphrase(store, present, openKey ? null : passphrase, sealRandom())
   if (!changed.ok) throw new StartError(changed.detail)
   console.log(
-    openKey ? 'The key is in the open now: whoever reads the data folder is this agent.' : 'The key is under the passphrase now; each start needs it.'
+    openKey ? 'The key is now stored unencrypted. Anyone who can read the data folder can act as this agent.' : 'The key is now encrypted. The passphrase is required at every start.'
   )
 }
 

@@ -19,9 +19,9 @@ import { readWish } from '../src/node/wishes/table'
  * The error for transactions that refer to blocks or depend on the state, which only a node can
  * build.
  */
-const BY_A_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'Only a node can sign this, for it depends on the chain. Submit it there.' }
+const BY_A_NODE: ApiResult<never> = { ok: false, code: 'needs-node', message: 'This transaction depends on the chain, so only a node can sign it. Submit it through a running node.' }
 
-const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'A network id has 64 hex digits; /api/status tells it.' }
+const BAD_NETWORK: ApiResult<never> = { ok: false, code: 'bad-network', message: 'The network id must have 64 hex digits. You can get it from /api/status.' }
 
 export interface Newcomer {
   name: string

@@ -62,7 +62,7 @@ export async function loadStaticFiles(folder: string): Promise<ReadonlyMap<strin
     const url = `/${relative(folder, path).split(sep).join('/')}`
     const content = await readFile(path)
     bytes += content.length
-    if (files.size >= MAX_FILES || bytes > MAX_BYTES) throw new Error(`${folder} holds more than a page: over ${MAX_FILES} files or ${MAX_BYTES} bytes.`)
+    if (files.size >= MAX_FILES || bytes > MAX_BYTES) throw new Error(`${folder} is too large to be the built page: it has over ${MAX_FILES} files or ${MAX_BYTES} bytes.`)
     files.set(url, staticFile(url, content))
   }
   const index = files.get('/index.html')

@@ -58,13 +58,13 @@ export function banner(
     ...others.map(url => `                          ${url}`),
     `  To teach a class, open    ${first}#/class/teacher=${init.secret}`,
     '',
-    '  One port for the page, the relay, the bootstrap list, an archive node and the HTTP API (api/status).',
+    '  This port serves the page, the relay, the bootstrap data, an archive node and the HTTP API (api/status).',
     `  Network ${init.networkId.slice(0, 16)}, data in ${init.dataDirectory}.`
   ]
   if (!init.pageIsBuilt) lines.push('  The page is not built: run "npm run build", or start with "npm start".')
   if (init.urls.length === 1 && /\/\/(127\.|localhost|\[::1\])/.test(first))
-    lines.push('  Only this machine can open it. npm start -- --host 0.0.0.0 lets the local network in.')
-  lines.push('  Ctrl-C stops it.', '')
+    lines.push('  Only this machine can connect. To allow the local network, run: npm start -- --host 0.0.0.0')
+  lines.push('  Press Ctrl-C to stop.', '')
   const code = qrCode(first, terminal)
   if (code !== null) lines.push(code, '')
   return lines.join('\n')

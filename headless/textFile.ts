@@ -15,7 +15,7 @@ const MAX_FILE_BYTES = 1024 * 1024
  */
 export async function textIn(file: string): Promise<string | null> {
   try {
-    if ((await stat(file)).size > MAX_FILE_BYTES) throw new StartError(`${file} is larger than 1 MiB, so it is another kind of file.`)
+    if ((await stat(file)).size > MAX_FILE_BYTES) throw new StartError(`${file} is larger than 1 MiB, which is too large for a configuration, script or key. Check the path.`)
     const text = fileText(await readFile(file))
     if (text === null) throw new StartError(notUnicode(file))
     return text
@@ -23,13 +23,13 @@ export async function textIn(file: string): Promise<string | null> {
     if (error instanceof StartError) throw error
     const { code } = error as NodeJS.ErrnoException
     if (code === 'ENOENT') return null
-    throw new StartError(`${file} cannot be read (${code}). Look at its name.`)
+    throw new StartError(`${file} cannot be read (${code}). Check the path and its permissions.`)
   }
 }
 
 /** Like `readOptionalTextFile`, but also throws a StartError if the file does not exist. */
 export async function textOf(file: string): Promise<string> {
   const text = await textIn(file)
-  if (text === null) throw new StartError(`${file} cannot be read (ENOENT). Look at its name.`)
+  if (text === null) throw new StartError(`${file} cannot be read (ENOENT). Check that the file exists.`)
   return text
 }

@@ -48,10 +48,10 @@ it('does not import over a different room, and keeps its key, unless --new-netwo
   const key = await withRoom('another')
   const refused = await transfer(options('another', '--import', file)).catch((error: unknown) => error)
   expect(refused).toBeInstanceOf(StartError)
-  expect((refused as StartError).message).toMatch(/another room, and its key\. .*--data.*--new-network/)
+  expect((refused as StartError).message).toMatch(/a different room and its key\. .*--data.*--new-network/)
   expect(await keyIn('another')).toEqual(key)
 
-  expect(await transfer(options('another', '--import', file, '--new-network'))).toMatch(/^The node is here/)
+  expect(await transfer(options('another', '--import', file, '--new-network'))).toMatch(/^Imported the node/)
   expect(await keyIn('another')).toEqual(await keyIn('first'))
   expect(readdirSync(path('another')).filter(name => name.startsWith('node-until-'))).toHaveLength(1)
 })

@@ -62,9 +62,9 @@ async function exportTo(store: NodeStore, file: string, withKey: boolean, passph
   const key = !withKey
     ? 'without its key'
     : passphrase === null
-      ? 'with its key in the open: whoever holds the file is this agent'
-      : 'with its key under the passphrase'
-  return `The node is in ${file} (${bytes.value.length} bytes), ${key}.${withKey ? await closedHeightsNote(store) : ''}`
+      ? 'with its key unencrypted: anyone who has the file can act as this agent'
+      : 'with its key encrypted by the passphrase'
+  return `Exported the node to ${file} (${bytes.value.length} bytes), ${key}.${withKey ? await closedHeightsNote(store) : ''}`
 }
 
 function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
@@ -74,14 +74,14 @@ function keyChoice(withKey: boolean, passphrase: string | null): KeyChoice {
 
 async function contentsOf(file: string, { misread = [], passphrase }: ServerOptions): Promise<NodeContents> {
   if ((await stat(file)).size > MAX_NODE_FILE_BYTES)
-    throw new StartError(`${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB, so it is no exported node. Give the file that --export wrote.`)
+    throw new StartError(`${file} is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB, so it is not an exported node. Give the file that --export wrote.`)
   const fast = createNodeFast()
   const verifier = createAsyncVerifier({ cache: new VerificationCache(), fast: { verify: async check => fast.verify(check) } })
   const bytes = new Uint8Array(await readFile(file))
   let contents = await readNodeFile(bytes, passphrase, verifier, Date.now())
   for (const other of misread) if (!contents.ok && contents.code === 'wrong-passphrase') contents = await readNodeFile(bytes, other, verifier, Date.now())
   if (!contents.ok)
-    throw new StartError(contents.code === 'needs-passphrase' ? `The key in ${file} is under a passphrase. Give it as QUORUMBLE_PASSPHRASE.` : contents.detail)
+    throw new StartError(contents.code === 'needs-passphrase' ? `The key in ${file} is encrypted. Set QUORUMBLE_PASSPHRASE to its passphrase.` : contents.detail)
   return contents.value
 }
 
@@ -92,10 +92,10 @@ async function contentsOf(file: string, { misread = [], passphrase }: ServerOpti
 async function takeIn(store: NodeStore, contents: NodeContents, { dataDirectory, passphrase }: ServerOptions, sealed: boolean): Promise<string> {
   await store.init(contents.genesis).catch((error: unknown) => {
     if ((error as StoreError).code !== 'damaged') throw error
-    throw new StartError(`${dataDirectory} holds another room, and its key. Choose another folder with --data, or add --new-network to put that room aside.`)
+    throw new StartError(`${dataDirectory} holds a different room and its key. Choose another folder with --data, or add --new-network to set that room aside.`)
   })
   const identity = await keepNode(store, contents, freshServerIdentity, key => (sealed ? sealKey(key, passphrase!, sealRandom()) : null))
-  return `The node is here, up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to continue.${await closedHeightsNote(store)}`
+  return `Imported the node up to final block ${contents.final.height}, as agent ${agentIdText(identity)}. Start the server to continue.${await closedHeightsNote(store)}`
 }
 
 async function closedHeightsNote(store: NodeStore): Promise<string> {

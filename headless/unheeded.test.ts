@@ -7,15 +7,15 @@ const ROOM = { membership: 'invited', authority: { publicKey: KEY }, leakAfter: 
 const told = (...args: string[]) => unheeded(ROOM, readOptions(args, {})!)
 
 it('warns about options that a stored room ignores, and shows the current values', () => {
-  expect(told('--membership', 'open')).toMatch(/--membership open \(here: invited\).*--new-network/)
-  expect(told('--leak', '40', '--block-interval', '500')).toMatch(/--leak 40 \(here: none\) and --block-interval 500 \(here: 2000\).*The pace alone changes/)
-  expect(told('--authority', '01'.repeat(32))).toContain(`here: ${KEY}`)
-  expect(told('--no-carry-on')).toContain('without --no-carry-on. Add --new-network')
+  expect(told('--membership', 'open')).toMatch(/--membership open \(current: invited\).*--new-network/)
+  expect(told('--leak', '40', '--block-interval', '500')).toMatch(/--leak 40 \(current: none\) and --block-interval 500 \(current: 2000\).*To change only the block interval/)
+  expect(told('--authority', '01'.repeat(32))).toContain(`current: ${KEY}`)
+  expect(told('--no-carry-on')).toContain('ignores --no-carry-on. Add --new-network')
 })
 
 it('warns about options that the room of another server ignores', () =>
   expect(told('--join', 'http://class:1', '--membership', 'open')).toBe(
-    'The room at http://class:1 stays as it was opened, without --membership open (here: invited).'
+    'The room at http://class:1 keeps its rules, so the server ignores --membership open (current: invited).'
   ))
 
 it('does not warn when the options match the room or request a family change', () => {

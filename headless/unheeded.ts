@@ -16,17 +16,17 @@ type Ruling = Pick<RoomRules, 'membership' | 'leakAfter' | 'carriesOn' | 'blockI
 export function unheeded(room: Ruling, { membership, authority, leakAfter, carriesOn, blockIntervalMs, family, join }: Asked): string | null {
   const options: [name: string, asked: string | number | null, ruling: string | number | null][] = [
     ['membership', membership, room.membership],
-    ['authority', authority, room.authority?.publicKey ?? 'nobody'],
+    ['authority', authority, room.authority?.publicKey ?? 'none'],
     ['leak', leakAfter, room.leakAfter ?? 'none'],
     // Together with --family, the interval is submitted to the chain as a rule change, so it is not
     // ignored.
     ['block-interval', family === null ? blockIntervalMs : null, room.blockIntervalMs]
   ]
   const left = options.filter(([, asked, ruling]) => asked !== null && asked !== ruling)
-  const told = left.map(([name, asked, ruling]) => `--${name} ${asked} (here: ${ruling})`)
+  const told = left.map(([name, asked, ruling]) => `--${name} ${asked} (current: ${ruling})`)
   if (!carriesOn && room.carriesOn) told.push('--no-carry-on')
   if (told.length === 0) return null
-  if (join !== null) return `The room at ${join} stays as it was opened, without ${told.join(' and ')}.`
-  const pace = left.some(([name]) => name === 'block-interval') ? ' The pace alone changes where --family names the present family beside it.' : ''
-  return `The network in the data folder stays as it was opened, without ${told.join(' and ')}. Add --new-network to put it aside and open one like that.${pace}`
+  if (join !== null) return `The room at ${join} keeps its rules, so the server ignores ${told.join(' and ')}.`
+  const pace = left.some(([name]) => name === 'block-interval') ? ' To change only the block interval, also give --family with the current family.' : ''
+  return `The room in the data folder keeps its rules, so the server ignores ${told.join(' and ')}. Add --new-network to set it aside and create a room with these options.${pace}`
 }

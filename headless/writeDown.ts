@@ -11,7 +11,7 @@ import { StartError } from './options'
  */
 export function writeDown(file: string): ReturnType<typeof createRecorder> {
   const stream = createWriteStream(file, { fd: openNew(file) })
-  stream.on('error', error => console.error(`The recording in ${file} has ended: ${error.message}`))
+  stream.on('error', error => console.error(`Recording to ${file} has stopped: ${error.message}`))
   return createRecorder(line => void stream.write(`${line}\n`))
 }
 

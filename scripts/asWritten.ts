@@ -50,15 +50,15 @@ function find(entry: AsWritten): void {
   const stage = { ...platform, ...(values.family === undefined ? {} : { family: values.family }) }
   for (let seed = 1; seed <= MAX_FOUND_SEED; seed++) {
     if (!entry.run(false, seed, stage).failed || entry.run(true, seed, stage).failed) continue
-    console.log(`${entry.id}: seed ${seed} shows it`)
+    console.log(`${entry.id}: seed ${seed} reproduces the failure`)
     return
   }
-  console.log(`${entry.id}: none of ${MAX_FOUND_SEED} seeds shows it`)
+  console.log(`${entry.id}: none of ${MAX_FOUND_SEED} seeds reproduces the failure`)
 }
 
 const entries = AS_WRITTEN.filter(({ id }) => values.only === undefined || id === values.only)
 if (entries.length === 0) {
-  console.error(`There is no switch "${values.only}"; known: ${AS_WRITTEN.map(({ id }) => id).join(', ')}.`)
+  console.error(`Unknown flawed rule "${values.only}". Use one of: ${AS_WRITTEN.map(({ id }) => id).join(', ')}.`)
   process.exit(2)
 }
 const measured: Measured[] = []
@@ -70,8 +70,8 @@ for (const entry of entries) {
   const each = measure(entry, Number(values.seeds))
   measured.push(each)
   const { seeds, writtenFailed, soundFailed } = each.trials
-  console.log(`${entry.id}, seed ${entry.storedSeed}; over ${seeds} seeds it failed in ${writtenFailed} as written, in ${soundFailed} when sound`)
-  for (const line of linesOf(entry, each.written)) console.log(`  as written: ${line}`)
+  console.log(`${entry.id}, seed ${entry.storedSeed}; of ${seeds} seeds, ${writtenFailed} failed with the flawed rule and ${soundFailed} with the sound rule`)
+  for (const line of linesOf(entry, each.written)) console.log(`  flawed: ${line}`)
   for (const line of linesOf(entry, each.sound)) console.log(`  sound: ${line}`)
 }
 if (values.write && values.only === undefined) {

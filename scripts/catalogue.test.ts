@@ -53,8 +53,8 @@ const drawn = fc.gen().map(
 
 describe('message catalogue', () => {
   it('matches the committed files that `npm run catalogue -- --write` generates', () => {
-    expect(read('docs/MESSAGES.md') === pageOf(catalogue), 'docs/MESSAGES.md is old: run the command').toBe(true)
-    expect(read('src/app/screens/learn/catalogue.json') === dataOf(catalogue), 'the page’s file is old: run the command').toBe(true)
+    expect(read('docs/MESSAGES.md') === pageOf(catalogue), 'docs/MESSAGES.md is out of date: run "npm run catalogue -- --write"').toBe(true)
+    expect(read('src/app/screens/learn/catalogue.json') === dataOf(catalogue), 'catalogue.json is out of date: run "npm run catalogue -- --write"').toBe(true)
   })
 
   it('lists exactly the messages, transaction kinds and exported schemas', () => {
@@ -65,7 +65,7 @@ describe('message catalogue', () => {
     expect(exported.filter(([, schema]) => !known.has(schema)).map(([name]) => name)).toEqual([])
     const named = new Set(exported.map(([, schema]) => schema as unknown))
     expect(RECORD_NAMES.filter(name => !named.has(RECORDS_MEAN[name].schema))).toEqual([])
-    for (const name of RECORD_NAMES) expect(exported.find(([, schema]) => schema === RECORDS_MEAN[name].schema)?.[0], 'called as in the code').toBe(name)
+    for (const name of RECORD_NAMES) expect(exported.find(([, schema]) => schema === RECORDS_MEAN[name].schema)?.[0], 'the entry has the name of its schema').toBe(name)
   })
 
   it('describes each entry and its sender, and cites only rules that docs/PROTOCOL.md defines', () => {

@@ -13,7 +13,7 @@ async function changeRules(node: NodeRuntime, rules: string): Promise<void> {
   const { name, mode, parameters } = readOptions(['--family', rules], {})!.family!
   const { blockIntervalMs } = node.status().room
   const changed = await node.submit({ kind: 'configure', family: name, ...(mode === null ? {} : { mode }), blockIntervalMs, parameters })
-  console.log(changed.ok ? `The rules change to ${rules}.` : `The rules stay: ${changed.message}`)
+  console.log(changed.ok ? `Changing the rules to ${rules}.` : `The rule change was rejected: ${changed.message}`)
 }
 
 await run(async (store, options) => {

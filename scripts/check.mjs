@@ -7,7 +7,7 @@ import { printTable, workOff } from './lib/stages.mjs'
 
 const { values } = parseArgs({ options: { only: { type: 'string' } } })
 if (values.only !== undefined && !CHECK_NAMES.includes(values.only)) {
-  console.error(`There is no check "${values.only}". There are: ${CHECK_NAMES.join(', ')}.`)
+  console.error(`Unknown check "${values.only}". Use one of: ${CHECK_NAMES.join(', ')}.`)
   process.exit(2)
 }
 const names = values.only === undefined ? CHECK_NAMES : [values.only]
@@ -19,7 +19,7 @@ const results = new Map()
 const jobs = names.map(name => async () => {
   const { ok, seconds, timedOut, output } = await runCheck(name)
   console.log(`\n── ${name}\n${output.trimEnd()}`)
-  results.set(name, { name, ok, seconds, remark: timedOut ? 'took too long and was ended' : '' })
+  results.set(name, { name, ok, seconds, remark: timedOut ? 'timed out' : '' })
 })
 await Promise.all([workOff(jobs), workOff(jobs)])
 

@@ -59,7 +59,7 @@ const ELSEWHERE: Record<string, string> = {
 
 const NOT_HERE: Record<string, string> = {
   'cp deploy/quorumble.service /etc/systemd/system/': 'needs root',
-  'systemctl enable --now quorumble': 'needs root, and a machine that systemd runs',
+  'systemctl enable --now quorumble': 'needs root and systemd',
   'podman build --format docker -t quorumble .': 'needs a container engine',
   'podman run -p 8080:8080 -v quorumble:/data quorumble': 'needs a container engine'
 }
@@ -172,7 +172,7 @@ describe('commands in code blocks', () => {
       new Promise<void>((resolve, reject) => {
         const look = () => says.test(said) && resolve()
         for (const stream of [child.stdout, child.stderr]) stream.on('data', look)
-        void ended.then(() => reject(new Error(`It ended and said: ${said}`)))
+        void ended.then(() => reject(new Error(`The command exited without the expected output. It printed: ${said}`)))
         look()
       })
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (said += chunk.toString()))

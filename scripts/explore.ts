@@ -31,15 +31,15 @@ function stop(sentence: string): never {
 
 function integer(name: string, text: string): number {
   const value = Number(text)
-  return Number.isInteger(value) && value >= 0 ? value : stop(`--${name} must be a whole number, got "${text}".`)
+  return Number.isInteger(value) && value >= 0 ? value : stop(`--${name} must be a non-negative integer (got "${text}").`)
 }
 
 function chosen(): ExploreOptions {
   const { mutant } = values
-  if (mutant !== undefined) return EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ?? stop(`There is no mutant "${mutant}".`)
+  if (mutant !== undefined) return EXPLORE_MUTANTS.find(({ name }) => name === mutant)?.options ?? stop(`Unknown mutant "${mutant}". Run with --help for a list.`)
   const deviations = values.deviations === undefined ? null : integer('deviations', values.deviations)
   const progress = values.progress ?? (deviations === null ? 'every' : 'drained')
-  if (progress !== 'every' && progress !== 'drained' && progress !== 'none') stop('--progress is every, drained or none.')
+  if (progress !== 'every' && progress !== 'drained' && progress !== 'none') stop('--progress must be every, drained or none.')
   return {
     ...ONE_HEIGHT,
     heights: integer('heights', values.heights),

@@ -54,7 +54,7 @@ function faulty(network: Network, answer: Answer): Network {
 
 const fault = FAULTS.find(name => name === process.env.QUORUMBLE_FAULT)
 if (fault === undefined) {
-  console.error(`QUORUMBLE_FAULT is one of: ${FAULTS.join(', ')}.`)
+  console.error(`QUORUMBLE_FAULT must be one of: ${FAULTS.join(', ')}.`)
   process.exit(2)
 }
 await run((store, options) => openNode(store, options, network => faulty(network, ANSWERS[fault])))

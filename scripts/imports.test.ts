@@ -50,12 +50,12 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
   ['src/core/a.ts', 'libp2p', 'value', 'core'],
   ['src/core/a.ts', 'node:fs', 'value', 'core'],
   ['src/core/a.ts', 'src/node/ports.ts', 'type', 'core'],
-  ['src/core/a.ts', 'src/core/families/chaos/rules.ts', 'value', 'core-knows-no-family'],
+  ['src/core/a.ts', 'src/core/families/chaos/rules.ts', 'value', 'no-family-import-in-core'],
   ['src/core/families/registry.ts', 'src/core/families/chaos/rules.ts', 'value', null],
   ['src/core/families/midnight/a.ts', 'src/core/engine.ts', 'value', null],
   ['src/core/families/midnight/a.ts', 'src/core/families/midnight/rules.ts', 'value', null],
-  ['src/core/families/midnight/a.ts', 'src/core/families/chaos/rules.ts', 'type', 'families-apart'],
-  ['src/core/crypto/secretKey.ts', 'src/core/crypto/field.ts', 'value', 'secrets-stay-in-the-library'],
+  ['src/core/families/midnight/a.ts', 'src/core/families/chaos/rules.ts', 'type', 'no-cross-family-import'],
+  ['src/core/crypto/secretKey.ts', 'src/core/crypto/field.ts', 'value', 'secret-keys-use-library-curve'],
   ['src/sim/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', null],
   ['src/node/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', 'insecure-signer-is-for-simulations'],
   ['src/tab/a.ts', 'src/core/crypto/insecureSigner.ts', 'value', 'insecure-signer-is-for-simulations'],
@@ -93,7 +93,7 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
   ['src/platform/browser/a.ts', 'src/core/engine.ts', 'value', 'platform-browser-types-only'],
   ['src/platform/browser/a.ts', 'src/node/nodeCore.ts', 'value', 'platform-browser'],
   ['src/platform/browser/a.ts', 'node:fs', 'value', 'platform-browser'],
-  ['src/platform/browser/a.ts', 'src/platform/headless/http.ts', 'value', 'workers-have-no-server'],
+  ['src/platform/browser/a.ts', 'src/platform/headless/http.ts', 'value', 'no-server-code-in-browser'],
   ['src/platform/headless/a.ts', 'node:fs', 'value', null],
   ['src/platform/headless/a.ts', 'classic-level', 'value', null],
   ['src/platform/headless/a.ts', 'src/node/store/transaction.ts', 'value', null],
@@ -101,7 +101,7 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
   ['src/bridge/a.ts', 'comlink', 'value', null],
   ['src/bridge/a.ts', 'src/node/nodeCore.ts', 'type', null],
   ['src/bridge/a.ts', 'src/node/nodeCore.ts', 'value', 'bridge-types-only'],
-  ['src/bridge/a.ts', 'src/app/glyphs.ts', 'value', 'nobody-imports-the-page'],
+  ['src/bridge/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
   ['src/app/a.ts', 'src/bridge/views.ts', 'value', null],
   ['src/app/a.ts', 'svelte', 'value', null],
   ['src/app/a.ts', 'src/core/engine.ts', 'type', null],
@@ -112,23 +112,23 @@ const CASES: [from: string, to: string, kind: 'value' | 'type', rule: string | n
   ['src/tab/a.ts', 'src/node/nodeCore.ts', 'value', null],
   ['src/tab/a.ts', 'src/platform/browser/rtcBroker.ts', 'value', null],
   ['src/tab/a.ts', 'src/sim/simulation.ts', 'value', 'tab'],
-  ['src/tab/a.ts', 'src/platform/headless/http.ts', 'value', 'workers-have-no-server'],
-  ['src/tab/a.ts', 'src/app/glyphs.ts', 'value', 'nobody-imports-the-page'],
+  ['src/tab/a.ts', 'src/platform/headless/http.ts', 'value', 'no-server-code-in-browser'],
+  ['src/tab/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
   ['src/app/a.ts', 'src/tab/nodeService.ts', 'value', 'app'],
   ['workers/a.worker.ts', 'src/node/nodeCore.ts', 'value', null],
   ['workers/a.worker.ts', 'src/platform/browser/rtcBroker.ts', 'value', null],
   ['workers/a.ts', 'src/node/nodeCore.ts', 'value', null],
   ['workers/a.ts', 'src/sim/simulation.ts', 'value', null],
   ['workers/a.ts', 'src/bridge/views.ts', 'value', null],
-  ['workers/a.ts', 'src/app/glyphs.ts', 'type', 'nobody-imports-the-page'],
-  ['workers/a.worker.ts', 'src/app/glyphs.ts', 'value', 'nobody-imports-the-page'],
-  ['workers/a.worker.ts', 'src/platform/headless/http.ts', 'value', 'workers-have-no-server'],
+  ['workers/a.ts', 'src/app/glyphs.ts', 'type', 'no-import-of-app'],
+  ['workers/a.worker.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['workers/a.worker.ts', 'src/platform/headless/http.ts', 'value', 'no-server-code-in-browser'],
   ['headless/a.ts', 'src/platform/headless/http.ts', 'value', null],
   ['headless/a.ts', 'src/bridge/views.ts', 'type', null],
-  ['headless/a.ts', 'src/app/glyphs.ts', 'value', 'nobody-imports-the-page'],
-  ['src/node/a.ts', 'headless/main.ts', 'value', 'entry-points-are-ends'],
-  ['e2e/a.spec.ts', 'src/core/bytes.ts', 'value', 'e2e-sees-the-product-only'],
-  ['e2e/a.spec.ts', 'headless/main.ts', 'value', 'e2e-sees-the-product-only'],
+  ['headless/a.ts', 'src/app/glyphs.ts', 'value', 'no-import-of-app'],
+  ['src/node/a.ts', 'headless/main.ts', 'value', 'no-import-of-entry-points'],
+  ['e2e/a.spec.ts', 'src/core/bytes.ts', 'value', 'no-source-import-in-e2e'],
+  ['e2e/a.spec.ts', 'headless/main.ts', 'value', 'no-source-import-in-e2e'],
   ['src/core/a.ts', 'chess.js', 'value', 'declared']
 ]
 
@@ -243,10 +243,10 @@ it('the page bundles no core, node, agent or simulator code except the lazily lo
  * the files that it must not load.
  */
 const MODULES_OF_MINER: [row: string, starts: string[], without: RegExp][] = [
-  ['S075: blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
-  ['S076: the network', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
-  ['S077: plots and their answers', ['src/node/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
-  ['S078: validation and waiting transactions', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
+  ['blocks and epochs', ['src/core/chain/blockTree.ts', 'src/core/chain/execute.ts'], /^src\/(?!core\/)/],
+  ['networking', ['src/platform/libp2p/libp2pNetwork.ts'], /^src\/(core\/(chain|consensus|state|pages|families)|node\/plots)\//],
+  ['plots and proofs', ['src/node/plots/plotService.ts'], /^src\/(platform|core\/(chain|consensus|state))\//],
+  ['validation and mempool', ['src/core/consensus/rankedRounds.ts', 'src/core/chain/mempool.ts'], /^src\/(?!core\/)/]
 ]
 
 it('the miner’s modules are independent of each other, even through indirect imports', async () => {

@@ -35,7 +35,7 @@ try {
     ['database erased', Number(values.wiped), kills => range.wipeDatabases(kills)],
     ['disk full', Number(values.full), times => range.fillDisks(times)]
   ]
-  console.log('what              kills  torn  lost finals  double votes  databases thrown away  back at the tip  slowest, s')
+  console.log('fault             kills  torn  lost finals  double votes    databases discarded  back at the tip slowest (s)')
   for (const [what, kills, run] of rows) {
     const total: KillFigures = { kills: 0, torn: 0, lost: 0, doubleVotes: 0, thrownAway: 0, back: 0, slowestReturnMs: 0 }
     if (kills === 0) continue
@@ -56,7 +56,7 @@ try {
     // If neither tab ever abstained, the two never competed for the key and the run proved nothing.
     bad += twins.doubleVotes + twins.forks + (twins.heldBack.every(count => count === 0) ? 1 : 0)
     console.log(
-      `two tabs, one key, no lock: ${twins.heights} heights, ${twins.doubleVotes} double votes, ${twins.forks} final blocks that differ; held back at ${twins.heldBack.join(' and ')} heights`
+      `two tabs with one key and no lock: ${twins.heights} heights, ${twins.doubleVotes} double votes, ${twins.forks} conflicting final blocks; the tabs abstained at ${twins.heldBack.join(' and ')} heights`
     )
   }
 } finally {

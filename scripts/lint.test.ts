@@ -217,7 +217,7 @@ const place = (rule: string) => {
 const wrong = Object.entries(WRONG).map(([rule, code]) => [rule, put(place(rule), code)] as const)
 const pure = PURE.map(folder => ({
   folder,
-  outside: OUTSIDE.map(code => [code, put(`${folder}/${next()}`, `export const x = ${code}`)] as const),
+  hostAccess: OUTSIDE.map(code => [code, put(`${folder}/${next()}`, `export const x = ${code}`)] as const),
   unportable: UNPORTABLE.map(code => [code, put(`${folder}/${next()}`, `export const x = ${code}`)] as const),
   node: put(`${folder}/${next()}`, "import { readFile } from 'node:fs/promises'\nexport const x = readFile"),
   language: put(
@@ -250,7 +250,7 @@ function read(): Map<string, [string, string][]> {
   for (const [, path, line, plugin, rule] of stdout.matchAll(/^([^:\n]+):(\d+):.*\[\w+\/(\w+)\((\S+)\)\]$/gm)) {
     found.set(path!, [...(found.get(path!) ?? []), [line!, `${plugin}/${rule}`]])
   }
-  if (found.size === 0) throw new Error(`oxlint has read nothing: ${stdout}${stderr}`)
+  if (found.size === 0) throw new Error(`oxlint reported no diagnostics. Its output was: ${stdout}${stderr}`)
   return found
 }
 
@@ -269,8 +269,8 @@ it.each(wrong)('%s reports its violating snippet', (rule, path) => {
   expect(about(path, [rule])).toContain(rule)
 })
 
-describe.each(pure)('pure code in $folder', ({ outside, unportable, node, language }) => {
-  it.each(outside)('may not access the host environment: %s', (_, path) => {
+describe.each(pure)('pure code in $folder', ({ hostAccess, unportable, node, language }) => {
+  it.each(hostAccess)('may not access the host environment: %s', (_, path) => {
     expect(about(path, PURITY)).toContain('eslint/no-restricted-globals')
   })
 

@@ -35,7 +35,7 @@ const THINKING = ['lateShow', 'heldVote', 'censor', 'starve', 'upstart', 'phanto
 /** Virtual minutes per seed. An attack on its own takes effect within about sixty blocks. */
 const ROOM_MINUTES = { mix: 4, visitors: 20, attack: 2 } as const
 /** Seeds of open rooms per family, of each adversary, and of each visitor pattern (25 hours). */
-const ROOM_SEEDS = { open: 150, liar: 100, visitors: 75, otherVisitors: 5 } as const
+const ROOM_SEEDS = { open: 150, adversary: 100, visitors: 75, otherVisitors: 5 } as const
 /** Campaigns with longer seeds are too slow to verify on every test run. */
 const SAMPLE_MINUTES = 10
 /**
@@ -73,21 +73,21 @@ function stop(sentence: string): never {
 
 function whole(name: 'each' | 'jobs' | 'nodes' | 'max-minutes' | 'seeds' | 'seeds-7' | 'seeds-mode', least: number): number {
   const value = Number(values[name])
-  return Number.isInteger(value) && value >= least ? value : stop(`--${name} must be a whole number of at least ${least}, got "${values[name]}".`)
+  return Number.isInteger(value) && value >= least ? value : stop(`--${name} must be an integer of at least ${least} (got "${values[name]}").`)
 }
 
 if (values.help) {
   console.log(
     'npm run sim:long -- [--rooms] [--jobs N] [--max-minutes N] [--each N] [--status] [--verify] [--again] [--new [--family NAME] [--nodes 4|7] [--seeds 2000] [--seeds-7 500] [--seeds-mode 0]]\n' +
-      '  goes on with the record in vectors/longRun.json, and writes docs/FIGURES.md after it\n' +
-      '  --rooms    the room mix, visitors and every kind of liar, with the record in vectors/roomRun.json\n' +
-      '  --each     runs at most so many more seeds of each campaign\n' +
-      '  --status   only prints how far it is\n' +
-      '  --verify   runs one recorded seed of each campaign, other ones every day, and compares its history\n' +
-      '  --again    runs the slices of failed seeds once more, after a mend that leaves the histories as they are\n' +
-      '  --new      begins a new record, because the rules make other histories now; the sums of the old one are kept\n' +
-      '  --family   of a new record: only this family begins again, what the others have run still holds; --nodes: only runs with so many\n' +
-      '  --seeds    of a new record, per family with four nodes and one liar; --seeds-7: with seven nodes and two; --seeds-mode: of each further mode, with four'
+      '  Resumes the run recorded in vectors/longRun.json and updates docs/FIGURES.md.\n' +
+      '  --rooms    run the room mix, visitors and every Byzantine behaviour, recorded in vectors/roomRun.json\n' +
+      '  --each     run at most N more seeds of each campaign\n' +
+      '  --status   print the progress and exit\n' +
+      '  --verify   replay one recorded seed of each campaign and compare its history\n' +
+      '  --again    rerun the slices that contain failed seeds, after a fix that leaves other histories unchanged\n' +
+      '  --new      start a new record after a change that alters histories; the old totals are retained\n' +
+      '  --family   with --new, restart only this family; --nodes restarts only campaigns with that many nodes\n' +
+      '  --seeds    with --new, seeds per family with 4 nodes (1 Byzantine); --seeds-7: with 7 nodes (2 Byzantine); --seeds-mode: per additional mode, with 4 nodes'
   )
   process.exit(0)
 }
@@ -110,7 +110,7 @@ async function bundle(): Promise<void> {
   })
   const outputs = Array.isArray(built) ? built : [built]
   const code = outputs.flatMap(each => ('output' in each ? each.output : [])).find(each => each.type === 'chunk')?.code
-  if (code === undefined) return stop('The simulator cannot be bundled.')
+  if (code === undefined) return stop('Bundling the simulator produced no output.')
   mkdirSync(`${root}.cache/sim`, { recursive: true })
   writeFileSync(BUNDLE, code)
 }
@@ -125,9 +125,9 @@ function roomCampaigns(): Campaign[] {
   return [
     ...families.map(family => ({ ...mix, family, byzantine: 0, seeds: ROOM_SEEDS.open })),
     ...['passing', 'groups'].map(visitors => ({ ...people, visitors, byzantine: 0, seeds: ROOM_SEEDS.visitors })),
-    ...mixedLiars.map((liars, i) => ({ ...mix, family: families[i % families.length]!, liars, seeds: ROOM_SEEDS.liar })),
+    ...mixedLiars.map((adversary, i) => ({ ...mix, family: families[i % families.length]!, liars: adversary, seeds: ROOM_SEEDS.adversary })),
     ...THINKING.flatMap(attack =>
-      families.map(family => ({ ...base, family, attack, minutes: ROOM_MINUTES.attack, seeds: ROOM_SEEDS.liar / families.length }))
+      families.map(family => ({ ...base, family, attack, minutes: ROOM_MINUTES.attack, seeds: ROOM_SEEDS.adversary / families.length }))
     ),
     { ...people, visitors: 'passing', seeds: ROOM_SEEDS.otherVisitors },
     ...[0, 1].map(byzantine => ({ ...people, visitors: 'class', byzantine, seeds: ROOM_SEEDS.otherVisitors }))
@@ -159,15 +159,15 @@ function save(run: LongRun): void {
   writeFileSync(`${RECORD}.new`, textOf(run))
   renameSync(`${RECORD}.new`, RECORD)
   const page = readFileSync(FIGURES, 'utf8')
-  const place = new RegExp(`(<!-- ${PLACE} -->\\n\\n)[^]*?(\\n\\n<!-- /${PLACE} -->)`)
-  const written = page.replace(place, (_, before: string, after: string) => before + figuresOf(run) + after)
+  const section = new RegExp(`(<!-- ${PLACE} -->\\n\\n)[^]*?(\\n\\n<!-- /${PLACE} -->)`)
+  const written = page.replace(section, (_, before: string, after: string) => before + figuresOf(run) + after)
   if (written !== page) writeFileSync(FIGURES, written)
 }
 
 function begin(earlier: LongRun | null): LongRun {
   const { family } = values
   if (family !== undefined && !FAMILIES.some(({ name }) => name === family))
-    return stop(`--family must be one of ${FAMILIES.map(({ name }) => name).join(', ')}, got "${family}".`)
+    return stop(`--family must be one of ${FAMILIES.map(({ name }) => name).join(', ')} (got "${family}").`)
   const nodes = values.nodes === undefined ? null : whole('nodes', 1)
   return renew(earlier, campaign => (family ?? campaign.family) === campaign.family && (nodes ?? campaign.nodes) === campaign.nodes, {
     minutes: 10,
@@ -183,7 +183,7 @@ function table(run: LongRun): string[] {
     const { violations, stalls } = countFailures(progress)
     return `  ${nameOf(progress.campaign).padEnd(32)} ${seedsDone(progress)}/${progress.campaign.seeds} seeds, ${violations} violations, ${stalls} stalls`
   })
-  return [`${run.commit}: ${(run.processMs / 60_000).toFixed(1)} min of processes`, ...rows]
+  return [`${run.commit}: ${(run.processMs / 60_000).toFixed(1)} min of process time`, ...rows]
 }
 
 const optionsOf = (campaign: Campaign, recordMinutes: number, firstSeed: number, seeds: number): string[] => {
@@ -225,13 +225,13 @@ function simulate(options: string[], take: (result: SeedResult) => void): Promis
       // The simulator exits with 0 even if a seed failed, because that seed's result line reports
       // the failure.
       if (code === 0 || stopping) resolve(performance.now() - began)
-      else reject(new Error(`the simulator ended with ${String(code)}: ${options.join(' ')}`))
+      else reject(new Error(`The simulator exited with code ${String(code)}. Options: ${options.join(' ')}`))
     })
   })
 }
 
-async function runSlice(run: LongRun, { campaign: place, slice, firstSeed, seeds }: Slice): Promise<void> {
-  const progress = run.plan[place]!
+async function runSlice(run: LongRun, { campaign: campaignIndex, slice, firstSeed, seeds }: Slice): Promise<void> {
+  const progress = run.plan[campaignIndex]!
   const { campaign } = progress
   const took = await simulate(optionsOf(campaign, run.minutes, firstSeed, seeds), result => {
     note(progress, slice, result)
@@ -265,9 +265,9 @@ async function verify(run: LongRun, samples: Sample[], jobs: number): Promise<nu
       told++
       const same = result.logHash === logHash
       if (!same) differing++
-      console.log(`${same ? 'same' : 'OTHER'} history: ${nameOf(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`)
+      console.log(`${same ? 'same' : 'DIFFERENT'} history: ${nameOf(campaign)} seed ${seed}${same ? '' : `, recorded ${logHash}, now ${result.logHash}`}`)
     })
-    if (told !== 1) throw new Error(`the simulator told of ${told} seeds instead of one: ${options.join(' ')}`)
+    if (told !== 1) throw new Error(`The simulator reported ${told} results instead of one. Options: ${options.join(' ')}`)
   })
   return differing
 }
@@ -278,7 +278,7 @@ function tell(run: LongRun, sinceMs: number, doneBefore: number): void {
   const perMinute = ((done - doneBefore) * 60_000) / sinceMs
   const left = perMinute === 0 ? '?' : ((total - done) / perMinute).toFixed(0)
   console.log(
-    `${new Date().toISOString().slice(11, 19)} ${done}/${total} seeds, ${perMinute.toFixed(1)} a minute, ${left} min left, ${violations + stalls} failures`
+    `${new Date().toISOString().slice(11, 19)} ${done}/${total} seeds, ${perMinute.toFixed(1)} per minute, ${left} min left, ${violations + stalls} failures`
   )
 }
 
@@ -302,7 +302,7 @@ async function main(): Promise<void> {
   const differing = await verify(run, samples, jobs)
   if (differing > 0)
     return stop(
-      `The rules make other histories now than those that ${RECORD} speaks of. If that is meant, begin a new record: npm run sim:long -- ${values.rooms ? '--rooms ' : ''}--new --max-minutes 5, with --family NAME or --nodes 7 if only those have changed`
+      `The code no longer produces the histories recorded in ${RECORD}. If that is intended, start a new record with "npm run sim:long -- ${values.rooms ? '--rooms ' : ''}--new --max-minutes 5". Add --family NAME or --nodes 7 if only those campaigns changed.`
     )
   if (values.verify || stopping) return
 
@@ -311,7 +311,7 @@ async function main(): Promise<void> {
   const { seeds: doneBefore } = sumUp(run)
   const slices = values.each === undefined ? slicesLeft(run.plan) : nextOfEach(slicesLeft(run.plan), whole('each', 0)).filter(({ seeds }) => seeds > 0)
   const began = performance.now()
-  console.log(`${slices.length} slices left, ${RECORD}`)
+  console.log(`${slices.length} slices left in ${RECORD}`)
   const timer = setInterval(() => {
     save(run)
     tell(run, performance.now() - began, doneBefore)

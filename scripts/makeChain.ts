@@ -193,7 +193,7 @@ class Maker {
     this.#options = options
     this.#signers = Array.from({ length: agents }, (_, i) => createInsecureSigner(secretAt(i), nodeFastSign))
     this.#byKey = new Map(this.#signers.map(signer => [toHex(signer.publicKey), signer]))
-    assert(validators + changes * replaced <= agents, 'there are enough agents to take over')
+    assert(validators + changes * replaced <= agents, 'there are enough agents to replace the validators')
     const founders = this.#signers.slice(0, validators).map(({ publicKey }, i) => ({ publicKey, name: `Founder ${i}`, deposit: DEPOSIT }))
     this.#registered = validators
     const genesis = createGenesis({
@@ -211,7 +211,7 @@ class Maker {
     const executions = { get: (hash: string) => this.#built.get(hash), set: () => undefined, made: () => undefined }
     const signer = createInsecureSigner(secretAt(SERVER), nodeFastSign)
     const opened = NodeCore.open({ genesis, signer, name: null, role: 'archive', rules: { executions } }, null, TEST_TIME)
-    assert(opened.ok, 'a node opens without a disk')
+    assert(opened.ok, 'the node opens without stored data')
     this.#core = opened.value
     // Sharing the node's rules object means that each ranking is computed only once.
     this.rules = this.#core.rules
@@ -245,11 +245,11 @@ class Maker {
     const family = this.rules.familyOf(state)
     const author = this.#signerOf(toHex(family.ranking(state)[0]!.publicKey))
     const turn = family.turnOf(state, author.publicKey, clockOn(parent))
-    assert(turn !== null, 'the first in the ranking has a turn')
+    assert(turn !== null, 'the first-ranked proposer has a turn')
     const timestamp = family.timestamp(state, turn, state.timestamp + state.config.blockIntervalMs)
     const waiting = this.#transactions(height, state)
     const built = buildBlock(this.rules, state, parent.hashBytes, author, turn, timestamp, waiting)
-    assert(built.transactions.length === waiting.length, 'the block takes all that was sent')
+    assert(built.transactions.length === waiting.length, 'the block includes all pending transactions')
     const hash = blockHash(networkId, built.header)
     this.#built.clear()
     this.#built.set(toHex(hash), { ok: true, value: built.state })
@@ -337,7 +337,7 @@ function joined(first: CommitBatch, second: CommitBatch): CommitBatch {
 const [given] = process.argv.slice(2)
 if (given === undefined) {
   console.error(
-    'Say which chain as JSON, for example: node --import tsx scripts/makeChain.ts \'{"blocks":301,"agents":120,"validators":30,"changes":4,"replaced":8}\''
+    'Pass the chain options as JSON, for example: node --import tsx scripts/makeChain.ts \'{"blocks":301,"agents":120,"validators":30,"changes":4,"replaced":8}\''
   )
   process.exit(2)
 }

@@ -89,11 +89,11 @@ async function heightOfTransfer(page: Page): Promise<number> {
   let to = ''
   for (let height = before; to === ''; height--) {
     const block = await blockAt(page, height)
-    if (!block.ok) throw new Error('No final block here is by somebody else.')
+    if (!block.ok) throw new Error('No final block was proposed by another agent, so the transfer has no recipient.')
     if (block.value.proposerName !== name) to = block.value.proposer
   }
   const sent = await submit(page, { kind: 'transfer', to, amount: '5000' })
-  if (!sent.ok) throw new Error(`The transfer was refused: ${JSON.stringify(sent)}`)
+  if (!sent.ok) throw new Error(`The transfer was rejected: ${JSON.stringify(sent)}`)
   const find = async (): Promise<number | null> => {
     const { finalHeight } = await status(page)
     for (let height = before; height <= finalHeight; height++) {
@@ -137,9 +137,9 @@ async function filmSimulation(browser: Browser, url: string): Promise<void> {
     await page.waitForTimeout(7000)
   })
   const { webp } = await encodeFilm(await browser.newPage(), shots, MOVING_QUALITY)
-  if (webp.length > MAX_MOVING_BYTES) throw new Error(`now.webp would be ${webp.length} bytes long, ${MAX_MOVING_BYTES} are allowed.`)
+  if (webp.length > MAX_MOVING_BYTES) throw new Error(`now.webp would be ${webp.length} bytes, which exceeds the limit of ${MAX_MOVING_BYTES}.`)
   await writeFile(join(documented, 'now.webp'), webp)
-  console.log(`now.webp  ${shots.length} pictures, ${Math.ceil(webp.length / 1024)} kB`)
+  console.log(`now.webp  ${shots.length} frames, ${Math.ceil(webp.length / 1024)} kB`)
   await context.close()
 }
 
@@ -228,7 +228,7 @@ async function photographPhone(camera: Camera, browser: Browser, server: Running
   await camera.take(page, 'invited', '.room .button.primary')
   await page.setViewportSize(PHONE.viewport)
   await page.locator('.room .button.primary').click()
-  await waitForStatus(page, 'a phone that follows', each => each.finalHeight > 0, PATIENCE_MS)
+  await waitForStatus(page, 'the phone to receive a final block', each => each.finalHeight > 0, PATIENCE_MS)
   await page.locator('.strip a[data-status="final"]').nth(2).waitFor({ timeout: PATIENCE_MS })
   await camera.take(page, 'phone')
   await context.close()
@@ -271,7 +271,7 @@ async function photographTroubles(camera: Camera, server: RunningServer, tabs: r
   const [page, friend] = tabs as [Page, Page]
   await page.getByRole('button', { name: /^Cut me off/ }).click()
   await page.getByText('You are on your own now.').waitFor({ timeout: PATIENCE_MS })
-  await waitForStatus(page, 'blocks of its own', each => each.height > each.finalHeight + 1, PATIENCE_MS)
+  await waitForStatus(page, 'the disconnected tab to propose tentative blocks', each => each.height > each.finalHeight + 1, PATIENCE_MS)
   await camera.take(page, 'cut-off')
   await askWhy(page, '.banner')
   await camera.take(page, 'why-cut-off', 'dialog')
@@ -280,10 +280,10 @@ async function photographTroubles(camera: Camera, server: RunningServer, tabs: r
     .getByRole('button', { name: /^Reconnect/ })
     .first()
     .click()
-  await waitForStatus(page, 'the others again', each => each.height === each.finalHeight, PATIENCE_MS)
+  await waitForStatus(page, 'the tab to catch up after reconnecting', each => each.height === each.finalHeight, PATIENCE_MS)
   await server.kill()
   await friend.evaluate(async () => window.quorumble!.cut((await window.quorumble!.status())!.peers.map(({ peerId }) => peerId)))
-  await waitForStatus(page, 'too few voters', each => each.quorum.present < each.quorum.needed && each.height > each.finalHeight + 1, PATIENCE_MS)
+  await waitForStatus(page, 'the quorum to be lost', each => each.quorum.present < each.quorum.needed && each.height > each.finalHeight + 1, PATIENCE_MS)
   await camera.take(page, 'no-quorum')
   await askWhy(page, '.banner')
   await camera.take(page, 'why-no-quorum', 'dialog')
@@ -309,9 +309,9 @@ async function photographAll(camera: Camera, browser: Browser, server: RunningSe
   if (camera.isDone()) return
   for (let i = 1; i < TABS; i++) tabs.push(await joinTab(await newContext(browser, url), url, 'unseen'))
   const votes = (each: { validator: boolean; quorum: { validators: number } }) => each.validator && each.quorum.validators === TABS + 1
-  for (const [i, tab] of tabs.entries()) await waitForStatus(tab, `tab ${i} in a set of ${TABS + 1}`, votes, PATIENCE_MS)
+  for (const [i, tab] of tabs.entries()) await waitForStatus(tab, `tab ${i} to be one of ${TABS + 1} validators`, votes, PATIENCE_MS)
   const { finalHeight, networkId } = await status(page)
-  await waitForStatus(page, `${VOTED_BLOCKS} blocks that all have voted for`, each => each.finalHeight >= finalHeight + VOTED_BLOCKS, PATIENCE_MS)
+  await waitForStatus(page, `${VOTED_BLOCKS} final blocks with all validators voting`, each => each.finalHeight >= finalHeight + VOTED_BLOCKS, PATIENCE_MS)
   await photographScreens(camera, page, tabs[1]!)
   if (camera.isDone()) return
   await photographPhone(camera, browser, server, networkId)
@@ -327,7 +327,7 @@ async function renewDocumented(camera: Camera): Promise<void> {
   for (const [, name] of shown) {
     if (!camera.taken.includes(name!)) continue
     const { size } = await stat(join(camera.folder, name!))
-    if (size > MAX_PICTURE_BYTES) throw new Error(`${name} is ${size} bytes long, ${MAX_PICTURE_BYTES} are allowed.`)
+    if (size > MAX_PICTURE_BYTES) throw new Error(`${name} is ${size} bytes, which exceeds the limit of ${MAX_PICTURE_BYTES}.`)
     await copyFile(join(camera.folder, name!), join(documented, name!))
   }
 }

@@ -7,13 +7,13 @@
 /** @param {Context} context */
 function create(context) {
   const refuse = (/** @type {Node} */ node) => {
-    if (node.async) context.report({ node, message: 'Core is synchronous: return an effect and take its result as an input.' })
+    if (node.async) context.report({ node, message: 'Core must be synchronous. Return an effect and receive its result as an input.' })
   }
   return {
     FunctionDeclaration: refuse,
     FunctionExpression: refuse,
     ArrowFunctionExpression: refuse,
-    ImportExpression: (/** @type {Node} */ node) => context.report({ node, message: 'Core is synchronous and complete at load.' })
+    ImportExpression: (/** @type {Node} */ node) => context.report({ node, message: 'Core must be synchronous. Use a static import.' })
   }
 }
 

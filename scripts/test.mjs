@@ -17,7 +17,7 @@ import { FULL_PLAN, parseShard, QUICK_PLAN, shardPlan } from './lib/testPlan.mjs
 
 /**
  * @typedef {import('./lib/outcome.mjs').Count} Count
- * @typedef {import('./lib/stages.mjs').Ending} Ending
+ * @typedef {import('./lib/stages.mjs').CommandResult} CommandResult
  */
 
 const MINUTE_MS = 60_000
@@ -49,7 +49,7 @@ const replayCommands = []
 /**
  * Records and prints the result of a stage.
  * @param {string} name
- * @param {Ending} result
+ * @param {CommandResult} result
  * @param {Count} count
  * @param {string[]} commands the commands that replay its failures
  */
@@ -64,7 +64,7 @@ function record(name, { seconds, timedOut }, count, commands) {
  * Records a stage that counts as one test. Its output is shown only if it failed.
  * @param {string} name
  * @param {string} command the command that replays the stage
- * @param {Ending} result
+ * @param {CommandResult} result
  */
 function recordSingle(name, command, ending) {
   if (!ending.ok) console.log(ending.output.trimEnd())

@@ -36,7 +36,7 @@ export async function audit(page: Page, name: string): Promise<string[]> {
     // Width-dependent layout has settled by the second frame.
     await page.evaluate(() => new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))))
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
-    if (wide > width) found.push(`${name} at ${width} px is ${wide} px wide`)
+    if (wide > width) found.push(`${name} overflows a ${width} px viewport: it is ${wide} px wide`)
     for (const view of VIEWS.filter(each => each.width === width)) {
       await page.emulateMedia({ colorScheme: view.theme, reducedMotion: 'reduce' })
       await page.waitForFunction(() => document.getAnimations().every(each => !(each instanceof CSSTransition)))

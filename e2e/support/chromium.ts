@@ -56,7 +56,7 @@ const ORDINARY = fileURLToPath(new URL('./ordinaryChromium.sh', import.meta.url)
  */
 export async function ordinaryChromium(): Promise<{ executablePath: string; env: Record<string, string> }> {
   const found = await findChromium()
-  if (!found) throw new Error('There is no Chromium. "npm test" gets one; or set CHROMIUM_PATH.')
+  if (!found) throw new Error('Chromium was not found. Run "npm test" to install it, or set CHROMIUM_PATH.')
   sandboxed ??= hasUsableSandbox(found)
   const env = process.env as Record<string, string>
   if (process.getuid?.() !== 0 || !existsSync(SETPRIV)) return { executablePath: found, env }

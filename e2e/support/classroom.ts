@@ -64,7 +64,7 @@ export class Classroom {
     this.students.push(student)
     if (copy !== '') await this.at(student, async () => this.#typeLetters(student))
     await this.at(student, async () => {
-      await student.getByLabel('Your name on the wall').fill(name)
+      await student.getByLabel('Your name, shown to the class').fill(name)
       await press(student, /^Join as/)
       // Wait until the student has joined. The tab stays on the projector view after it is hidden
       // again.
@@ -73,12 +73,12 @@ export class Classroom {
         .first()
         .waitFor()
     })
-    await this.onWall(`${name} on the wall`, name)
+    await this.onWall(`${name} on the projector view`, name)
     return student
   }
 
   async #typeLetters(student: Page): Promise<void> {
-    await press(student, 'I have six letters from a class')
+    await press(student, 'I have a six-letter class code')
     await student.keyboard.type((await this.wall.locator('.letters').innerText()).toLowerCase())
     await student.keyboard.press('Enter')
     await student.waitForURL(`${this.server.url}/**`)
@@ -100,7 +100,7 @@ export class Classroom {
   /** Waits until the projector view shows `state` under the names of exactly `count` students. */
   async states(state: string, count: number): Promise<void> {
     const said = () => this.wall.locator('.wall .state').allInnerTexts()
-    await waitFor(`${count} of the class: ${state}`, said, all => all.filter(each => each === state).length === count, VOTES_MS)
+    await waitFor(`${count} students in the state "${state}"`, said, all => all.filter(each => each === state).length === count, VOTES_MS)
   }
 }
 
@@ -117,7 +117,7 @@ export async function reach(page: Page, target: ReturnType<Page['locator']>): Pr
     if (await target.evaluate(element => element === document.activeElement)) return
     await page.keyboard.press('Tab')
   }
-  throw new Error(`Nobody gets by the Tab key to ${String(target)}.`)
+  throw new Error(`The Tab key does not reach ${String(target)}.`)
 }
 
 export async function press(page: Page, name: string | RegExp): Promise<void> {

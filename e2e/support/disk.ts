@@ -50,11 +50,11 @@ export async function inspectDisk(page: Page, networkId: string, slot: number): 
       const torn: string[] = []
       const heights = new Set(blocks.map(block => block.height))
       const newest = snapshots.at(-1)
-      for (let height = Math.max(1, newest?.height ?? 1); height <= final.height; height++) if (!heights.has(height)) torn.push(`no block at ${height}`)
+      for (let height = Math.max(1, newest?.height ?? 1); height <= final.height; height++) if (!heights.has(height)) torn.push(`the block at height ${height} is missing`)
       if (final.height > 0 && !blocks.some(block => block.hash === final.hash)) torn.push('the final block is missing')
-      if (watermark < final.height) torn.push(`watermark ${watermark} below final ${final.height}`)
-      if (votes.some(vote => vote.height <= final.height)) torn.push('a vote below the final block')
-      for (const snapshot of snapshots) if (snapshot.chunkRoots.some(root => !chunks.has(root))) torn.push(`snapshot ${snapshot.height} has a hole`)
+      if (watermark < final.height) torn.push(`watermark ${watermark} is below the final height ${final.height}`)
+      if (votes.some(vote => vote.height <= final.height)) torn.push('a vote is stored at or below the final height')
+      for (const snapshot of snapshots) if (snapshot.chunkRoots.some(root => !chunks.has(root))) torn.push(`snapshot ${snapshot.height} is missing a chunk`)
       return { finalHeight: final.height, from: newest?.height ?? 0, blocks: blocks.length, torn }
     },
     databaseOf(networkId, slot)
@@ -110,7 +110,7 @@ export async function copyDisk(page: Page, networkId: string, slot: number): Pro
         const [keys, values] = await Promise.all([window.settled!(tx.objectStore(store).getAllKeys()), window.settled!(tx.objectStore(store).getAll())])
         return { store, keys, values: values as unknown[] }
       })
-      Object.assign(window, { diskCopy: await Promise.all(copy) })
+      Object.assign(window, { databaseCopy: await Promise.all(copy) })
       db.close()
       return (await final)?.height ?? 0
     },
@@ -126,13 +126,13 @@ export async function restoreDisk(page: Page, networkId: string, slot: number): 
   await page.evaluate(SETTLED)
   await page.evaluate(
     async name => {
-      const { diskCopy } = window as unknown as { diskCopy: { store: string; keys: IDBValidKey[]; values: unknown[] }[] }
+      const { databaseCopy } = window as unknown as { databaseCopy: { store: string; keys: IDBValidKey[]; values: unknown[] }[] }
       const db = await window.settled!(indexedDB.open(name))
       const tx = db.transaction(
-        diskCopy.map(({ store }) => store),
+        databaseCopy.map(({ store }) => store),
         'readwrite'
       )
-      for (const { store, keys, values } of diskCopy) {
+      for (const { store, keys, values } of databaseCopy) {
         const target = tx.objectStore(store)
         target.clear()
         for (const [i, value] of values.entries()) target.put(value, target.keyPath === null ? keys[i] : undefined)

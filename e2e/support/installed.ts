@@ -122,7 +122,7 @@ export async function install(source: Source): Promise<Installed> {
         child.kill('SIGTERM')
         return end
       }
-      const health = async () => (child.exitCode === null ? (await fetch(`${url}/healthz`)).ok : Promise.reject(new Error(`It ended: ${output()}`)))
+      const health = async () => (child.exitCode === null ? (await fetch(`${url}/healthz`)).ok : Promise.reject(new Error(`The server exited: ${output()}`)))
       await waitFor(`the installed server at ${url}`, health, Boolean, START_MS).catch(async (error: unknown) => {
         await stop()
         throw error

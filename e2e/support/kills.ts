@@ -91,7 +91,7 @@ export class KillRange {
     const range = new KillRange(server, profile, await profile.start(), drawsFrom(seed))
     await range.#openTabs()
     for (const page of range.#pages)
-      await waitForStatus(page, 'a room in which all vote', each => each.validator && each.quorum.validators === TABS + 1, PATIENCE_MS)
+      await waitForStatus(page, 'all nodes to be validators', each => each.validator && each.quorum.validators === TABS + 1, PATIENCE_MS)
     const all = await Promise.all(range.#pages.map(page => status(page)))
     range.#agents = all.map(each => each.agentId)
     range.#networkId = all[0]!.networkId
@@ -154,7 +154,7 @@ export class KillRange {
       for (const page of this.#pages)
         await waitForStatus(
           page,
-          'the newcomer votes, and who is gone is not waited for',
+          'the new agent to replace the erased one as a validator',
           each => each.validator && each.quorum.validators === TABS + 1,
           PATIENCE_MS
         )
@@ -174,7 +174,7 @@ export class KillRange {
       await cdp.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: QUOTA_BYTES })
       await hoardDisk(page, QUOTA_BYTES)
       await waitFor(
-        'a tab that says its disk is full',
+        'a tab to report failing writes',
         () => Promise.all(this.#pages.map(each => status(each))),
         all => all.some(({ reasonCode }) => reasonCode === 'store-doubtful'),
         PATIENCE_MS
@@ -200,7 +200,7 @@ export class KillRange {
     if (!taken.ok) throw new Error(taken.message)
     await twin.evaluate(() => window.quorumble!.restart())
     const { agentId, finalHeight: from } = await status(first)
-    await waitForStatus(twin, 'the same agent', each => each.agentId === agentId, PATIENCE_MS)
+    await waitForStatus(twin, 'the second tab to run as the same agent', each => each.agentId === agentId, PATIENCE_MS)
     const both = [first, twin] as const
     const heldBack: [Set<number>, Set<number>] = [new Set(), new Set()]
     const told = new Set<string>()
@@ -209,7 +209,7 @@ export class KillRange {
     while (last < from + heights) {
       const next = Math.min(last + LOOK_EVERY, from + heights)
       const all = await waitFor(
-        `two tabs of one key at ${next}`,
+        `both tabs with the same key to reach height ${next}`,
         () => Promise.all(both.map(page => status(page))),
         found => found.every(({ finalHeight }) => finalHeight >= next),
         PATIENCE_MS
@@ -284,7 +284,7 @@ export class KillRange {
   async #backAtTheTip(): Promise<void> {
     const before = Math.max(0, ...this.#finals.keys())
     await waitFor(
-      `all back at the tip, above ${before}`,
+      `all nodes to catch up past height ${before}`,
       async () => {
         const all = await Promise.all([...this.#pages.map(page => status(page)), serverStatus(this.server.url)])
         return all.map(({ finalHeight }) => finalHeight)
@@ -303,7 +303,7 @@ export class KillRange {
         // Blocks below a snapshot may have been pruned, but a different block at such a height
         // still counts as a loss.
         const gone = found.ok ? found.value.hash !== hash : height >= this.#from
-        if (gone) console.log(`final block ${height} is ${found.ok ? 'another one' : 'missing'}, the newest snapshot is of ${this.#from}`)
+        if (gone) console.log(`final block ${height} is ${found.ok ? 'different' : 'missing'}; the newest snapshot is at height ${this.#from}`)
         if (gone) lost++
       }
     }

@@ -62,7 +62,7 @@ const noting = (height: number): string => `{
         notes.headMs ??= performance.now()
         notes.hash = status.finalHash
       }
-      // What it asks afterwards is another matter: names, its own balance.
+      // Later requests, such as those for names and the node's balance, are not counted.
       if (!info?.light || notes.newestMs !== undefined) return
       notes.answerBytes = info.light.bytesRead
       notes.signatures = info.signatures
@@ -123,7 +123,7 @@ export class LightTab {
         { timeout: PATIENCE_MS, polling: 50 }
       )
     } catch (error) {
-      throw new Error(`No verified head. The page has noted ${JSON.stringify(await read())} and says:\n${consoleOf(this.page).join('\n')}`, { cause: error })
+      throw new Error(`The light node did not verify a head. Measurements: ${JSON.stringify(await read())}. Console:\n${consoleOf(this.page).join('\n')}`, { cause: error })
     }
     const { pageMs, headMs, newestMs, answerBytes, signatures, hash } = await read()
     const { here = 0, elsewhere = 0 } = signatures ?? {}
@@ -137,7 +137,7 @@ export class LightTab {
   async leave(): Promise<void> {
     await this.page.evaluate(SETTLED)
     await waitFor(
-      'a kept state header',
+      'a stored state header',
       () =>
         this.page.evaluate(async () => {
           const [found] = (await indexedDB.databases()).filter(({ name }) => /^quorumble\/.*\/0$/.test(name ?? ''))

@@ -117,7 +117,7 @@ declare global {
 /** Returns the result of `quorumble.status()`. Rejects while the tab is not a node. */
 export async function status(page: Page): Promise<NodeStatus> {
   return page.evaluate(async () => {
-    if (!window.quorumble) throw new Error('window.quorumble is not there')
+    if (!window.quorumble) throw new Error('window.quorumble is not defined')
     const own = await window.quorumble.status()
     if (own === null) throw new Error('the tab is not a node')
     return own
@@ -134,7 +134,7 @@ export async function waitForStatus(page: Page, what: string, predicate: (status
 /** Waits until all given nodes report the same final block and state root, at or above `height`. */
 export async function waitForAgreement(read: readonly (() => Promise<NodeStatus>)[], height: number, timeoutMs: number): Promise<NodeStatus[]> {
   return waitFor(
-    `${read.length} nodes with one final block at or above ${height}`,
+    `${read.length} nodes to agree on a final block at or above height ${height}`,
     () => Promise.all(read.map(each => each())),
     all => all.every(each => each.finalHeight >= height && each.finalHash === all[0]!.finalHash && each.stateRoot === all[0]!.stateRoot),
     timeoutMs
@@ -156,7 +156,7 @@ export async function join(page: Page): Promise<NodeStatus> {
       page.evaluate(() => document.body.textContent)
     ).catch(String)
     throw new Error(
-      `A tab did not become a node within ${(limit / 1000).toFixed(0)} s (${String(error)}). It shows: ${shown}\nConsole:\n${consoleOf(page).join('\n')}`
+      `A tab did not become a node within ${(limit / 1000).toFixed(0)} s (${String(error)}). Page text: ${shown}\nConsole:\n${consoleOf(page).join('\n')}`
     )
   })
   return waitForStatus(page, 'a node with an identity', each => each.agentId !== '', JOIN_MS)
@@ -182,6 +182,6 @@ export const logOf = async (page: Page): Promise<string> => JSON.stringify(await
 /** Returns the server's response to `GET /api/status`. */
 export async function serverStatus(serverUrl: string): Promise<NodeStatus> {
   const response = await fetch(`${serverUrl}/api/status`)
-  if (!response.ok) throw new Error(`/api/status answers ${response.status}`)
+  if (!response.ok) throw new Error(`/api/status returned HTTP ${response.status}`)
   return (await response.json()) as NodeStatus
 }

@@ -117,7 +117,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     await exit
     // The launcher has exited, but the server that it spawned is gone only once the port is free.
     await waitFor(
-      `port ${port} free again`,
+      `port ${port} to be free`,
       () => probePort(port),
       free => free === port,
       STOP_TIMEOUT_MS
@@ -129,14 +129,14 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
 
   const healthy = async () => (await fetch(`${url}/healthz`, { signal: AbortSignal.timeout(HEALTH_TIMEOUT_MS) })).status
   const up = waitFor(`a healthy server at ${url}`, healthy, status => status === 200, START_TIMEOUT_MS)
-  const ended = exit.then(() => Promise.reject(new Error(`The server ended with code ${child.exitCode ?? child.signalCode}.`)))
+  const ended = exit.then(() => Promise.reject(new Error(`The server exited with code ${child.exitCode ?? child.signalCode}.`)))
   try {
     await Promise.race([up, ended])
   } catch (error) {
     up.catch(() => undefined)
     await kill()
     if (!options.dataDir) await rm(dataDir, { recursive: true, force: true })
-    throw new Error(`${error instanceof Error ? error.message : String(error)}\nIt printed:\n${output()}`, { cause: error })
+    throw new Error(`${error instanceof Error ? error.message : String(error)}\nServer output:\n${output()}`, { cause: error })
   }
   ended.catch(() => undefined)
   const stop = async () => {

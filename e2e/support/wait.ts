@@ -64,9 +64,9 @@ export async function waitFor<T>(
       last = JSON.stringify(value, null, 2)
       refusal = ''
     } catch (error) {
-      refusal = ` Then: ${String(error)}.`
+      refusal = ` Last error: ${String(error)}.`
     }
-    if (waited() >= patience(timeoutMs)) throw new Error(`Waited ${(waited() / 1000).toFixed(0)} s in vain for: ${what}. Read last: ${last}.${refusal}`)
+    if (waited() >= patience(timeoutMs)) throw new Error(`Timed out after ${(waited() / 1000).toFixed(0)} s waiting for: ${what}. Last value: ${last}.${refusal}`)
     await pause(Math.min(longestPauseMs, Math.max(POLL_MS.min, waited() / 10)))
   }
 }
@@ -78,7 +78,7 @@ export async function waitFor<T>(
 export async function withinMs<T>(ms: number, value: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined
   const limit = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new Error('no answer')), Math.max(0, ms))
+    timer = setTimeout(() => reject(new Error('no response in time')), Math.max(0, ms))
   })
   try {
     return await Promise.race([value, limit])

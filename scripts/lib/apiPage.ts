@@ -121,13 +121,13 @@ export async function pageOf(answers: readonly Answer[]): Promise<string> {
   for (const answer of answers) sections.push(`${headOf(answer.endpoint)}\n\`\`\`sh\n${answer.command}\n\`\`\`\n\n${await example(answer)}\n`)
   return `# HTTP API
 
-The server answers on the port of its page ([SERVER](SERVER.md)). Everything under \`/api\` is JSON and open to every origin: it holds nothing that the room does not tell everybody.
+The server provides this API on the same port as the web page (see [SERVER](SERVER.md)). Every endpoint under \`/api\` returns JSON and accepts requests from any origin, because it exposes only data that is already public in the room.
 
-- **Errors** are \`{"code","message"}\` with a fitting status: a stable code, and a sentence with cause and action.
-- **Lists** are \`{"items","total","next"}\`, at most 100 items a page. While \`next\` is not null, \`?after=<next>\` gives the next page.
-- **Amounts** are thousandths.
+- **Errors** are \`{"code","message"}\` with an appropriate HTTP status. The code is stable, and the message explains what went wrong and what to do.
+- **Lists** are \`{"items","total","next"}\`, with at most 100 items per page. If \`next\` is not null, request \`?after=<next>\` to get the next page.
+- **Amounts** are in thousandths of a unit.
 
-The examples come from a real server. Long digits are shortened here, and of each list the first entry is shown. \`npm run api -- --write\` makes this page anew.
+The examples come from a real server. Long values are shortened, and only the first item of each list is shown. Run \`npm run api -- --write\` to regenerate this page.
 
 ${sections.join('\n')}`
 }

@@ -126,5 +126,5 @@ function workerIn(dist, files, name) {
     const path = url && locate(dist, file, url)
     if (path) return path
   }
-  throw new Error(`No chunk starts the ${name} worker: its budget cannot be measured.`)
+  throw new Error(`No chunk starts the ${name} worker, so its size cannot be measured.`)
 }

@@ -61,7 +61,7 @@ export class Camera {
    */
   async finish(drawings: readonly string[]): Promise<void> {
     await writeFile(join(this.folder, 'index.html'), overview(this.taken, drawings))
-    console.log(`${this.taken.length} pictures: ${join(this.folder, 'index.html')}`)
+    console.log(`${this.taken.length} screenshots: ${join(this.folder, 'index.html')}`)
     for (const line of this.#cut) console.log(line)
   }
 }

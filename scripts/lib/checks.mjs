@@ -42,7 +42,7 @@ export const CHECK_NAMES = Object.keys(CHECKS)
 /**
  * Runs the commands of a check, and stops at the first that fails.
  * @param {string} name one of CHECK_NAMES
- * @returns {Promise<import('./stages.mjs').Ending>}
+ * @returns {Promise<import('./stages.mjs').CommandResult>}
  */
 export async function runCheck(name) {
   const sum = { ok: true, seconds: 0, timedOut: false, output: '' }

@@ -38,7 +38,7 @@ const onPath = name =>
 export async function findChromium() {
   const wanted = process.env.CHROMIUM_PATH
   if (wanted) {
-    if (!isExecutable(wanted)) throw new Error(`CHROMIUM_PATH is "${wanted}", but nothing there can be run. Correct it or unset it.`)
+    if (!isExecutable(wanted)) throw new Error(`CHROMIUM_PATH is "${wanted}", which is not an executable. Correct the variable or unset it.`)
     return wanted
   }
   for (const name of SYSTEM_NAMES) {
@@ -125,10 +125,10 @@ export async function ensureChromium() {
     installFromDebian(prefix)
   }
   if (!(await findChromium())) {
-    console.log("No Chromium found: fetching Playwright's own.")
+    console.log('No Chromium found: downloading it with Playwright.')
     installFromPlaywright(prefix !== null)
   }
   const path = await findChromium()
-  if (!path) throw new Error('There is no Chromium and none could be installed. Install one (Debian: apt-get install chromium) or set CHROMIUM_PATH.')
+  if (!path) throw new Error('Chromium was not found and could not be installed. Install it (Debian: apt-get install chromium) or set CHROMIUM_PATH.')
   return path
 }

@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process'
 import { expect, it } from 'vitest'
 
-const helper = new URL('leftByNpm.mjs', import.meta.url).href
+const helper = new URL('./leftByNpm.mjs', import.meta.url).href
 /** Prints its parent's process id, then runs until it detects that npm has exited. */
-const PROGRAM = `const { whenLeftByNpm } = await import('${helper}')
-whenLeftByNpm(() => { console.log('ended'); process.exit() })
+const PROGRAM = `const { onNpmExit } = await import('${helper}')
+onNpmExit(() => { console.log('ended'); process.exit() })
 setInterval(() => {}, 1000)
 console.log(process.ppid)`
 

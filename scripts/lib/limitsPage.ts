@@ -16,7 +16,7 @@ interface Section {
 
 const SECTIONS: readonly Section[] = [
   {
-    heading: 'A room and its people',
+    heading: 'Rooms and participants',
     limits: [
       'src/platform/libp2p/limits.ts MAX_RESERVATIONS',
       'headless/relayGate.ts RELAY_LIMITS.maxSocketsPerAddress',
@@ -47,7 +47,7 @@ const SECTIONS: readonly Section[] = [
   },
   {
     heading: 'What a peer may send',
-    text: 'Each message has a cap of its own besides, checked before a byte is decoded: [MESSAGES](MESSAGES.md).',
+    text: 'Each message type also has its own size limit, which is checked before decoding. See [MESSAGES](MESSAGES.md).',
     limits: [
       'src/node/peers/ingress.ts MAX_GOSSIP_BYTES PEER_BYTES_PER_SECOND PEER_BURST_BYTES MESSAGE_COST_BYTES',
       'src/platform/libp2p/limits.ts MAX_REQUEST_BYTES MAX_RESPONSE_BYTES MAX_INBOUND_REQUESTS_PER_PEER MAX_INBOUND_REQUESTS INBOUND_REQUEST_TIMEOUT_MS',
@@ -59,7 +59,7 @@ const SECTIONS: readonly Section[] = [
     ]
   },
   {
-    heading: 'Disk and memory',
+    heading: 'Storage and memory',
     limits: [
       'src/node/disk/storeKeeper.ts BUDGET_BYTES BUDGET_SHARE',
       'src/platform/memoryStore.ts MEMORY_STORE_BYTES',
@@ -96,7 +96,7 @@ const SECTIONS: readonly Section[] = [
     ]
   },
   {
-    heading: 'Simulator in the page',
+    heading: 'In-browser simulator',
     limits: ['src/sim/labRun.ts MAX_LAB_NODES MAX_LAB_SECONDS']
   }
 ]
@@ -144,22 +144,22 @@ export function limitsPage(root: string): string {
     return names.map(name => {
       const number = numbers.get(name)
       const cells = cellsOf(number?.comment ?? '')
-      if (number === undefined || cells === null) throw new Error(`${file}: above ${name} there has to be "what it bounds: why".`)
+      if (number === undefined || cells === null) throw new Error(`${file} must define ${name} with a comment of the form "what it limits: why".`)
       return `| ${cells[0]} | [${shown(name, number.value)}](../${file}) | ${cells[1]} |`
     })
   }
   const sections = SECTIONS.map(({ heading, text, limits }) =>
-    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| what | limit | why |', '|---|---|---|', ...limits.flatMap(rowsOf), ''].join('\n')
+    [`## ${heading}`, '', ...(text === undefined ? [] : [text, '']), '| Limit | Value | Reason |', '|---|---|---|', ...limits.flatMap(rowsOf), ''].join('\n')
   )
   return `# Limits
 
-What a person, a peer, a class or a disk can meet. Made by \`npm run catalogue -- --write\` from the source; do not edit. Every other number of the source has its reason beside it, too: a test sees to that.
+This page lists the limits that a user, a peer, a class or a node's storage can reach. It is generated from the source by \`npm run catalogue -- --write\`; do not edit it. A test checks that every other numeric constant in the source also has an explanatory comment.
 
 ${sections.join('\n')}
-## What has no limit of its own
+## Data without a fixed limit
 
-- **Final blocks on an archive's disk.** A server keeps all of them until the disk is full; then it prunes below the newest snapshot, says so, and goes on. A tab prunes as soon as its site is
-  over the budget. Where even that makes no room, the node abstains and offers its last promises again until a write succeeds; blocks that become final meanwhile wait in memory.
-- **Marks of keys.** One small file for each key that has ever voted in a network on this device; to let one go would be to forget a promise.
+- **Final blocks on an archive node.** A server stores every block until its disk is full. It then prunes the blocks below the newest snapshot, reports this and continues. A tab prunes as soon as its site exceeds
+  the storage budget. If pruning does not free enough space, the node abstains and retries its latest vote records until a write succeeds. Blocks that become final in the meantime are held in memory.
+- **Signing watermarks.** The device stores one small file for each key that has ever voted in a network. These files are never deleted, because without them a node could sign a vote that conflicts with an earlier one.
 `
 }

@@ -70,8 +70,8 @@ describe('long run plan', () => {
     note(plan[0]!, 0, { ...ended(1, 'L7'), peopledMs: 20_000, quietMs: 9000, longestMs: 14_000, diedAtMs: 5000 })
     note(plan[1]!, 0, { ...ended(0), peopledMs: 80_000, quietMs: 0, longestMs: 2000, diedAtMs: null })
     const page = figuresOf({ minutes: 10, commit: 'abc', processMs: 0, earlier: null, plan })
-    expect(page).toContain('| liar: `gate` | chaos, vision | 3 of 200 | 2 min | 1 | 0 | 1 | 14.0 s | 5.0 % |')
-    expect(page).toContain('Together 3 seeds, 0.1 virtual hours')
+    expect(page).toContain('| attack: `gate` | chaos, vision | 3 of 200 | 2 min | 1 | 0 | 1 | 14.0 s | 5.0 % |')
+    expect(page).toContain('Total: 3 seeds and 0.1 virtual hours')
   })
 
   it('counts the actual time of the room mix and the runs that exceeded the Byzantine bound', () => {
@@ -80,7 +80,7 @@ describe('long run plan', () => {
     note(mix, 0, { ...ended(1), virtualMs: 60_000, isOutOfBound: true })
     const plan = [mix, newProgress({ ...campaign('chaos', 100), attack: 'gate' }, 0)]
     expect(figuresOf({ minutes: 10, commit: 'abc', processMs: 0, earlier: null, plan })).toContain(
-      '| invited, any standard liar | 2 of 100 | 1 h | 1 | 0 | 0 |'
+      '| invited, any standard Byzantine behaviour | 2 of 100 | 1 h | 1 | 0 | 0 |'
     )
     expect(nextOfEach(slicesLeft(plan), 3).map(({ firstSeed, seeds }) => [firstSeed, seeds])).toEqual([
       [2, 3],

@@ -303,11 +303,11 @@ export function figuresOf(run: LongRun): string {
   return [
     ...(run.plan.some(({ rooms }) => rooms !== undefined) ? [...mixRows(run), ...roomRows(run)] : faultRows(run)),
     '',
-    `Together ${all.seeds.toLocaleString('en')} seeds, ${all.virtualHours.toLocaleString('en')} virtual hours in ${(run.processMs / 3_600_000).toFixed(1)} hours of their processes, pauses included.`,
+    `Total: ${all.seeds.toLocaleString('en')} seeds and ${all.virtualHours.toLocaleString('en')} virtual hours, in ${(run.processMs / 3_600_000).toFixed(1)} hours of process time including pauses.`,
     ...(run.earlier === null
       ? []
       : [
-          `Before the histories last changed, on ${run.earlier.commit}: ${run.earlier.seeds.toLocaleString('en')} seeds, ${run.earlier.violations} violations, ${run.earlier.stalls} stalls.`
+          `Previous record, at commit ${run.earlier.commit}: ${run.earlier.seeds.toLocaleString('en')} seeds, ${run.earlier.violations} violations, ${run.earlier.stalls} stalls.`
         ])
   ].join('\n')
 }
@@ -330,7 +330,7 @@ function faultRows({ plan, minutes }: LongRun): string[] {
       stalls
     ]
   })
-  return ['| family | nodes | liars | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(rowOf)]
+  return ['| family | nodes | Byzantine nodes | seeds | virtual time | violations | stalls |', '|---|---|---|---|---|---|---|', ...rows.map(rowOf)]
 }
 
 /**
@@ -339,7 +339,7 @@ function faultRows({ plan, minutes }: LongRun): string[] {
  */
 function mixRows({ plan, minutes }: LongRun): string[] {
   const kindOf = ({ campaign: { byzantine, liars } }: Progress): string =>
-    byzantine === 0 ? 'open' : `invited, ${liars === undefined ? 'any standard liar' : `\`${liars}\``}`
+    byzantine === 0 ? 'open' : `invited, ${liars === undefined ? 'any standard Byzantine behaviour' : `\`${liars}\``}`
   const campaigns = plan.filter(({ campaign }) => campaign.mix === 'room')
   const rows = [...new Set(campaigns.map(kindOf))].map(kind => {
     const sum = (value: (progress: Progress) => number): number => campaigns.reduce((all, each) => all + (kindOf(each) === kind ? value(each) : 0), 0)
@@ -349,7 +349,7 @@ function mixRows({ plan, minutes }: LongRun): string[] {
     const failures = [sum(progress => countFailures(progress).violations), sum(progress => countFailures(progress).stalls)]
     return [kind, share(sum(seedsDone), planned), `${hoursOf(1, virtualMinutes)} h`, outOfBound, ...failures]
   })
-  const header = ['| room mix | seeds | virtual time | ended at the bound | violations | stalls |', '|---|---|---|---|---|---|']
+  const header = ['| room mix | seeds | virtual time | exceeded the Byzantine bound | violations | stalls |', '|---|---|---|---|---|---|']
   return rows.length === 0 ? [] : [...header, ...rows.map(rowOf), '']
 }
 
@@ -358,7 +358,7 @@ function roomRows({ plan, minutes }: LongRun): string[] {
   const kinds = new Map<string, Progress[]>()
   for (const progress of plan.filter(({ rooms }) => rooms !== undefined)) {
     const { attack, visitors, byzantine } = progress.campaign
-    const kind = visitors === undefined ? `liar: \`${attack}\`` : `people: \`${visitors}\`${byzantine === 0 ? '' : ', a liar'}`
+    const kind = visitors === undefined ? `attack: \`${attack}\`` : `visitors: \`${visitors}\`${byzantine === 0 ? '' : ', one Byzantine node'}`
     kinds.set(kind, [...(kinds.get(kind) ?? []), progress])
   }
   const rows = [...kinds].map(([kind, parts]) => {
@@ -388,7 +388,7 @@ function roomRows({ plan, minutes }: LongRun): string[] {
     ]
   })
   return [
-    '| room | families | seeds | each | dead | violations | bounds broken | longest pause | time without a final block | new rooms | longest wait of a newcomer |',
+    '| room | families | seeds | time per seed | halted | violations | liveness failures | longest pause | time without a final block | new rooms | longest wait of a newcomer |',
     '|---|---|---|---|---|---|---|---|---|---|---|',
     ...rows.map(rowOf)
   ]

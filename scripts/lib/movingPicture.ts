@@ -41,7 +41,7 @@ function pictureIn(webp: Buffer): Buffer {
     if (name === 'VP8 ' || name === 'VP8L') return padded(webp.subarray(at, end))
     at = end + (end % 2)
   }
-  throw new Error('This WebP file holds no picture.')
+  throw new Error('The WebP file contains no image chunk.')
 }
 
 /**
@@ -86,12 +86,12 @@ export async function film(page: Page, frameMs: number, story: () => Promise<voi
  */
 export async function encodeFilm(
   page: Page,
-  film: readonly { png: string; durationMs: number }[],
+  shots: readonly { png: string; durationMs: number }[],
   quality: number
 ): Promise<{ width: number; height: number; webp: Buffer }> {
   let size = { width: 0, height: 0 }
   const frames: Frame[] = []
-  for (const { png, durationMs } of film) {
+  for (const { png, durationMs } of shots) {
     const cut = await page.evaluate(cutToChange, { png, quality })
     size = cut.canvas
     const last = frames.at(-1)

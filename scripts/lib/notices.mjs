@@ -76,6 +76,6 @@ function sheet(all) {
     const title = `${name} ${version} (${licence})`
     byText.set(text, [...new Set([...(byText.get(text) ?? []), title])].sort())
   }
-  const parts = [...byText].map(([text, titles]) => `${titles.join('\n')}\n\n${text || 'Its package holds no further text.'}`)
-  return `Quorumble is under the MIT licence. It brings along parts of these packages, each under its own.\n\n${parts.sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`
+  const parts = [...byText].map(([text, titles]) => `${titles.join('\n')}\n\n${text || 'The package includes no licence text.'}`)
+  return `Quorumble is released under the MIT licence. It includes parts of the following packages, each under its own licence.\n\n${parts.sort().join(`\n\n${'-'.repeat(80)}\n\n`)}\n`
 }

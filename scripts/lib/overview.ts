@@ -24,10 +24,10 @@ export function overview(taken: readonly string[], drawings: readonly string[]):
   const rows = states.map(state => {
     const about = drawings.filter(path => subjectOf(nameOf(path)) === subjectOf(state))
     const photographs = taken.filter(file => stateOf(file) === state).map(file => picture(file, file))
-    return `<h2>${state}</h2>\n${photographs.join('\n')}${about.length === 0 ? '' : `\n<h3>As drawn</h3>\n${drawn(about)}`}`
+    return `<h2>${state}</h2>\n${photographs.join('\n')}${about.length === 0 ? '' : `\n<h3>Design drawings</h3>\n${drawn(about)}`}`
   })
   const subjects = new Set(states.map(subjectOf))
   const others = drawings.filter(path => !subjects.has(subjectOf(nameOf(path))))
-  const rest = others.length === 0 ? [] : [`<h2>Drawn, and not photographed</h2>\n${drawn(others)}`]
-  return `<!doctype html><meta charset="utf-8"><title>Quorumble, every state</title>\n${[...rows, ...rest].join('\n')}\n`
+  const rest = others.length === 0 ? [] : [`<h2>Drawings without a screenshot</h2>\n${drawn(others)}`]
+  return `<!doctype html><meta charset="utf-8"><title>Quorumble screenshots</title>\n${[...rows, ...rest].join('\n')}\n`
 }

@@ -35,7 +35,7 @@ export function nodeComplaint(version) {
   if (major > 22) return null
   if (minor >= (OLDEST_NODE.get(major) ?? Infinity)) return null
   const known = [...OLDEST_NODE].map(each => each.join('.')).join(', ')
-  return `This is Node ${version}; Quorumble needs Node ${known}, 24 or newer. Install the present one from nodejs.org and run the command again.`
+  return `Quorumble needs Node ${known}, 24 or newer, but this is Node ${version}. Install the current version from nodejs.org and run the command again.`
 }
 
 /**
@@ -97,10 +97,10 @@ export async function ensureInstalled() {
     stdio: 'inherit',
     shell: prefix.length === 0 && process.platform === 'win32'
   })
-  if (result.error) giveUp(`npm cannot be run (${result.error.message}). Install npm 10 or newer, it comes with Node, and run the command again.`)
+  if (result.error) giveUp(`Could not run npm (${result.error.message}). Install npm 10 or newer, which comes with Node, and run the command again.`)
   if (result.status !== 0)
     giveUp(
-      `npm ${command} failed (see above), most often because the package registry cannot be reached or the disk is full. Mend that and run the command again.`
+      `npm ${command} failed (see above). Usually the package registry is unreachable or the disk is full. Fix the cause and run the command again.`
     )
 }
 

@@ -21,9 +21,9 @@ describe('isInstalled', () => {
   it.each([
     ['there is no node_modules', null],
     ['a package is missing', {}],
-    ['a package has another version', { 'node_modules/a': { version: '1.0.1', resolved: 'r' } }],
-    ['a package came from elsewhere', { 'node_modules/a': { version: '1.0.0', resolved: 'fork' } }],
-    ['an optional package has another version', { 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '0.9.0' } }]
+    ['a package has a different version', { 'node_modules/a': { version: '1.0.1', resolved: 'r' } }],
+    ['a package came from a different source', { 'node_modules/a': { version: '1.0.0', resolved: 'fork' } }],
+    ['an optional package has a different version', { 'node_modules/a': { version: '1.0.0', resolved: 'r' }, 'node_modules/win': { version: '0.9.0' } }]
   ])('returns false when %s', (_, installed) => {
     expect(isInstalled(wanted, installed)).toBe(false)
   })

@@ -55,7 +55,7 @@ function readManifest(folder) {
  * @param {string[]} command
  * @param {{timeoutMs: number, env?: Record<string, string>, live?: boolean}} options `live` streams
  *   the output, which suits a command that runs alone
- * @returns {Promise<Ending>}
+ * @returns {Promise<CommandResult>}
  */
 export function runCommand(command, { timeoutMs, env = {}, live = false }) {
   const [file = '', ...args] = command

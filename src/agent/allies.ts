@@ -17,6 +17,7 @@ export const ACCEPT_ABOVE = 600
 export const LEAST_INFLUENCE = 200
 /** Keeps the list of suggestions short enough for the user to read. */
 export const SUGGESTIONS = 6
+/** Suggested alliances last for one hour. */
 const DEFAULT_DURATION_MS = 3_600_000
 /** Upper limits on the meme boost and the duration in suggested terms. */
 const MOST_MEME_BOOST = 200

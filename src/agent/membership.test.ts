@@ -9,22 +9,22 @@ const view: MembershipView = { record, height: 11, heartbeatTtl: 15, producersAs
 
 describe('membershipIntent', () => {
   it.each<[string, Partial<MembershipView>, string | null]>([
-    ['unknown to the chain: register', { record: null }, 'register'],
-    ['already registering', { record: null, pending: kind => kind === 'register' }, null],
-    ['just heard', {}, null],
-    ['a third of the lifetime has passed', { height: 15 }, 'heartbeat'],
-    ['one block before that', { height: 14 }, null],
-    ['a heartbeat waits', { height: 30, pending: kind => kind === 'heartbeat' }, null],
-    ['has left and is back', { record: { ...record, status: AGENT_LEFT } }, 'heartbeat'],
-    ['is away, and just heard', { record: { ...record, status: AGENT_INACTIVE } }, null],
-    ['is under repair, and a third of the lifetime has passed', { height: 15, record: { ...record, status: AGENT_MAINTENANCE } }, 'heartbeat'],
-    ['is invited and has come', { record: { ...record, status: AGENT_INVITED }, height: 11 }, 'heartbeat'],
-    ['producers have to ask', { producersAsk: true }, 'produce'],
-    ['has asked', { producersAsk: true, record: { ...record, producer: 1 } }, null],
-    ['is asking', { producersAsk: true, pending: kind => kind === 'produce' }, null],
-    ['a heartbeat comes before a place', { producersAsk: true, height: 15 }, 'heartbeat'],
-    ['is leaving', { record: null, leaving: true }, null],
-    ['penalised: there is no way back', { height: 99, record: { ...record, status: AGENT_PENALISED } }, null]
+    ['registers an agent that has no record', { record: null }, 'register'],
+    ['does not register while a registration is pending', { record: null, pending: kind => kind === 'register' }, null],
+    ['sends nothing just after a heartbeat', {}, null],
+    ['sends a heartbeat after a third of the TTL', { height: 15 }, 'heartbeat'],
+    ['sends nothing one block before the heartbeat is due', { height: 14 }, null],
+    ['sends no heartbeat while another is pending', { height: 30, pending: kind => kind === 'heartbeat' }, null],
+    ['sends a heartbeat immediately when an agent that left returns', { record: { ...record, status: AGENT_LEFT } }, 'heartbeat'],
+    ['sends no early heartbeat for an inactive agent', { record: { ...record, status: AGENT_INACTIVE } }, null],
+    ['keeps sending heartbeats during maintenance', { height: 15, record: { ...record, status: AGENT_MAINTENANCE } }, 'heartbeat'],
+    ['sends a heartbeat immediately when an invited agent arrives', { record: { ...record, status: AGENT_INVITED }, height: 11 }, 'heartbeat'],
+    ['asks to be a proposer when the family requires it', { producersAsk: true }, 'produce'],
+    ['does not ask to be a proposer when the agent already is one', { producersAsk: true, record: { ...record, producer: 1 } }, null],
+    ['does not ask to be a proposer while a request is pending', { producersAsk: true, pending: kind => kind === 'produce' }, null],
+    ['sends a due heartbeat before asking to be a proposer', { producersAsk: true, height: 15 }, 'heartbeat'],
+    ['sends nothing when the user has asked to leave', { record: null, leaving: true }, null],
+    ['sends nothing for a penalised agent', { height: 99, record: { ...record, status: AGENT_PENALISED } }, null]
   ])('%s', (_, change, expected) => {
     expect(membershipIntent({ ...view, ...change })).toBe(expected)
   })

@@ -16,13 +16,13 @@ describe('plotIntent', () => {
   })
 
   it.each<[string, Partial<PlottingView>]>([
-    ['space decides nothing', { spaceCounts: false }],
-    ['not registered yet', { record: null }],
-    ['has left', { record: { ...record, status: AGENT_LEFT } }],
-    ['penalised', { record: { ...record, status: AGENT_PENALISED } }],
-    ['is leaving', { leaving: true }],
-    ['one is on its way', { pending: () => true }],
-    ['has one', { own: () => [plot] }]
+    ['the room does not use space', { spaceCounts: false }],
+    ['the agent is not registered', { record: null }],
+    ['the agent has left', { record: { ...record, status: AGENT_LEFT } }],
+    ['the agent is penalised', { record: { ...record, status: AGENT_PENALISED } }],
+    ['the user has asked to leave', { leaving: true }],
+    ['a plot registration is pending', { pending: () => true }],
+    ['the agent already has a plot', { own: () => [plot] }]
   ])('requests no plot when %s', (_, change) => {
     expect(plotIntent({ ...view, ...change })).toBeNull()
   })

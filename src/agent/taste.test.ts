@@ -11,9 +11,9 @@ const facts = fc.record({
 
 describe('meme reactions', () => {
   it.each([
-    ['a good and topical one', { quality: 850, relevance: 1000, trust: 0 }, 'love', 'like'],
-    ['one like any other', { quality: 450, relevance: 0, trust: 0 }, 'dislike', 'neutral'],
-    ['a good one about nothing', { quality: 480, relevance: 500, trust: 300 }, 'like', 'like']
+    ['a high-quality, topical meme', { quality: 850, relevance: 1000, trust: 0 }, 'love', 'like'],
+    ['an average, off-topic meme', { quality: 450, relevance: 0, trust: 0 }, 'dislike', 'neutral'],
+    ['an average, partly topical meme from a trusted creator', { quality: 480, relevance: 500, trust: 300 }, 'like', 'like']
   ] as const)('picks the reactions of a memetic and a lawful agent to %s', (_, meme, memetic, lawful) => {
     expect(reactionTo(personalityOf('memetic'), meme)).toBe(memetic)
     expect(reactionTo(personalityOf('lawful'), meme)).toBe(lawful)

@@ -35,6 +35,7 @@
     newRoom: () => import('./components/NewRoomDialog.svelte'),
     why: () => import('./why/WhyPanel.svelte')
   }
+  /** Delay before each prefetch, so that prefetching does not compete with the node's traffic. */
   const FETCH_PAUSE_MS = 200
   const overlay: Overlay = $state({ open: null, question: null, lacks: 0 })
   // The session lives as long as the page, so the initial value of this prop never changes.

@@ -71,9 +71,9 @@ describe('fetchBootstrap', () => {
   })
 
   it.each([
-    ['never starts', () => new Response('', { status: 503 })],
+    ['never finishes starting', () => new Response('', { status: 503 })],
     [
-      'never answers',
+      'never responds',
       () => {
         throw new DOMException('signal timed out', 'TimeoutError')
       }
@@ -88,9 +88,9 @@ describe('fetchBootstrap', () => {
 
   it.each([
     ['a static host', () => new Response('not found', { status: 404 })],
-    ['a host that answers everything with its page', () => new Response('<!doctype html>')],
+    ['a host that serves its index page for every URL', () => new Response('<!doctype html>')],
     [
-      'no connection',
+      'a failed connection',
       () => {
         throw new TypeError('failed to fetch')
       }

@@ -29,5 +29,5 @@ export async function fetchWithRetry(url: string): Promise<void> {
     if (outcome === 'cached') return
     if (outcome === 'missing') break
   }
-  throw new Error('A part of this page did not arrive. Reload it; your key and your chain are kept.')
+  throw new Error('Part of this page failed to load. Reload it; your key and your chain are kept.')
 }

@@ -32,7 +32,7 @@ export async function reportText(session: Session, clock: PageClock): Promise<st
     links: peers.map(p => `${p.transport} ${p.peerId} final ${p.finalHeight ?? '?'} ${p.cut ? 'cut' : ''}`.trim())
   }
   return [
-    'Quorumble report (no keys inside)',
+    'Quorumble diagnostic report (contains no secret keys)',
     JSON.stringify(facts, null, 2),
     ...events.slice(-REPORT_EVENTS).map(e => `${new Date(e.at).toISOString()} ${e.kind}: ${e.text}`),
     ...log.slice(-REPORT_LOG_LINES).map(l => `${new Date(l.at).toISOString()} ${l.level} ${l.scope}: ${l.text}`)

@@ -108,6 +108,7 @@ export interface StartOptions {
 /** The built-in personalities that an agent can choose. */
 export type PersonalityName = 'lawful' | 'neutral' | 'chaotic' | 'memetic' | 'greedy' | 'dramatic' | 'rational' | 'emotional' | 'strategic' | 'unset'
 
+/** A request for a transaction. The node adds the nonce, the default fee and the signature. */
 export type TransactionIntent =
   | { kind: 'transfer'; to: Hex; amount: string; fee?: string }
   | { kind: 'register'; name: string; personality?: PersonalityName }

@@ -6,10 +6,10 @@ const units = (text: string, little: boolean): number[] => [...(little ? Buffer.
 
 it.each([
   ['UTF-8', [...new TextEncoder().encode(TEXT)]],
-  ['UTF-8 with a mark', [0xef, 0xbb, 0xbf, ...new TextEncoder().encode(TEXT)]],
-  ['lines of Windows', [...new TextEncoder().encode(TEXT.replaceAll('\n', '\r\n'))]],
-  ['UTF-16 with a mark', [0xff, 0xfe, ...units(TEXT, true)]],
-  ['UTF-16 the other way round', [0xfe, 0xff, ...units(TEXT, false)]]
+  ['UTF-8 with a byte order mark', [0xef, 0xbb, 0xbf, ...new TextEncoder().encode(TEXT)]],
+  ['Windows line endings', [...new TextEncoder().encode(TEXT.replaceAll('\n', '\r\n'))]],
+  ['little-endian UTF-16 with a byte order mark', [0xff, 0xfe, ...units(TEXT, true)]],
+  ['big-endian UTF-16 with a byte order mark', [0xfe, 0xff, ...units(TEXT, false)]]
 ])('decodes %s', (_, bytes) => expect(fileText(Uint8Array.from(bytes))).toBe(TEXT))
 
 it.each([true, false])('detects UTF-16 without a byte order mark from its zero bytes', little => expect(fileText(Uint8Array.from(units('a = 1\n', little)))).toBe('a = 1\n'))

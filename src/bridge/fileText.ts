@@ -35,4 +35,4 @@ export function fileText(file: ArrayBuffer | Uint8Array): string | null {
  * @param name the file's name
  */
 export const notUnicode = (name: string): string =>
-  `${name} is saved in an old encoding (“ANSI”), so some of its letters cannot be told. Open it where it was written and save it as UTF-8.`
+  `${name} is saved in an old encoding (“ANSI”), so some of its characters cannot be read reliably. Open it in the editor that created it and save it as UTF-8.`

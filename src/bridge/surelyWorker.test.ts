@@ -6,7 +6,7 @@ class FakeWorker extends EventTarget {
   ended = false
   postMessage = (...message) => this.posted.push(message)
   terminate = () => (this.ended = true)
-  say = data => this.dispatchEvent(new MessageEvent('message', { data }))
+  emit = data => this.dispatchEvent(new MessageEvent('message', { data }))
 }
 
 const begun = []
@@ -27,7 +27,7 @@ afterEach(() => void vi.useRealTimers())
 it('queues messages until the worker is listening, then delivers them in order', () => {
   worker.postMessage('first', ['port'])
   expect(begun[0].posted).toEqual([])
-  begun[0].say(LISTENING)
+  begun[0].emit(LISTENING)
   worker.postMessage('second')
   expect(begun[0].posted).toEqual([
     ['first', ['port']],
@@ -43,8 +43,8 @@ it('replaces a silent worker, doubles the timeout and delivers the queued messag
   expect(begun.map(({ ended }) => ended)).toEqual([true, false])
   vi.advanceTimersByTime(29_000)
   expect(begun).toHaveLength(2)
-  begun[1].say(LISTENING)
-  begun[1].say('answer')
+  begun[1].emit(LISTENING)
+  begun[1].emit('answer')
   expect(begun[1].posted).toEqual([['question', []]])
   expect(heard).toEqual([LISTENING, 'answer'])
 })

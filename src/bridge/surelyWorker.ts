@@ -54,7 +54,7 @@ export class SurelyWorker {
     const worker = this.make()
     worker.addEventListener('message', event => event.data === LISTENING && this.#release())
     worker.addEventListener('error', () => clearTimeout(this.#timer))
-    for (const heard of this.#listeners) worker.addEventListener(...heard)
+    for (const args of this.#listeners) worker.addEventListener(...args)
     this.#timer = setTimeout(() => {
       worker.terminate()
       this.#worker = this.#begin(2 * patienceMs)

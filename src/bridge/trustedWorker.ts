@@ -22,7 +22,7 @@ export function ownWorker(address: string): string {
   const url = new URL(address)
   // Comparing `url.origin` is not enough, because a blob URL reports the origin of its creator.
   if (!url.href.startsWith(`${globalThis.location.origin}/`) || !/\.worker[^/]*$/.test(url.pathname))
-    throw new TypeError(`not a worker of this page: ${address}`)
+    throw new TypeError(`URL is not one of this page's worker scripts: ${address}`)
   return address
 }
 

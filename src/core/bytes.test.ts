@@ -89,9 +89,9 @@ describe('UTF-8 encoding', () => {
   it.each([
     ['an overlong slash', [0xc0, 0xaf]],
     ['a surrogate', [0xed, 0xa0, 0x80]],
-    ['a point above U+10FFFF', [0xf4, 0x90, 0x80, 0x80]],
-    ['a cut sequence', [0xe2, 0x82]],
-    ['a lone continuation', [0x80]]
+    ['a code point above U+10FFFF', [0xf4, 0x90, 0x80, 0x80]],
+    ['a truncated sequence', [0xe2, 0x82]],
+    ['a lone continuation byte', [0x80]]
   ])('rejects %s', (_, list) => {
     expect(fromUtf8(Uint8Array.from(list))).toBeNull()
   })

@@ -78,7 +78,7 @@ function read<T>(schema: Schema<T>, bytes: Uint8Array): T {
  *   `not-canonical`
  */
 export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number = MAX_MESSAGE_BYTES): Result<T> {
-  if (bytes.length > maxBytes) return fail('too-large', `${bytes.length} bytes, ${maxBytes} allowed`)
+  if (bytes.length > maxBytes) return fail('too-large', `the data has ${bytes.length} bytes, but the limit is ${maxBytes}`)
   try {
     const value = read(schema, bytes)
     return isWrittenAs(schema, value, bytes) ? ok(value) : fail('not-canonical')
@@ -90,6 +90,6 @@ export function decode<T>(schema: Schema<T>, bytes: Uint8Array, maxBytes: number
 /** Decodes bytes that this node has encoded or validated earlier. A failure is a bug and throws. */
 export function decodeChecked<T>(schema: Schema<T>, bytes: Uint8Array): T {
   const decoded = decode(schema, bytes)
-  assert(decoded.ok, 'bytes that were checked before can be read')
+  assert(decoded.ok, 'previously validated bytes must decode')
   return decoded.value
 }

@@ -20,34 +20,34 @@ const codeOf = (change: Partial<Genesis>) => {
 
 describe('genesis validation', () => {
   it.each<[string, Partial<Genesis>]>([
-    ['rules that are older than the schema', { schemaVersion: 2 }],
-    ['rules that are not known here', { schemaVersion: RULES_VERSION + 1 }],
+    ['a rules version older than the state schema', { schemaVersion: 2 }],
+    ['a rules version newer than this release', { schemaVersion: RULES_VERSION + 1 }],
     ['an unknown family', config({ family: 99 })],
     ['an unknown mode', config({ mode: 99 })],
-    ['foreign parameters', config({ parameters: Uint8Array.of(1, 2, 3) })],
-    ['blocks too fast', config({ blockIntervalMs: 99 })],
-    ['blocks too slow', config({ blockIntervalMs: 86_400_001 })],
-    ['slots too short', config({ slotMs: 19 })],
-    ['slots too long', config({ slotMs: 600_001 })],
-    ['no epochs', { epochLength: 0 }],
-    ['endless epochs', { epochLength: 10_001, heartbeatTtl: 20_000 }],
-    ['heartbeats shorter than an epoch', { epochLength: 8, heartbeatTtl: 7 }],
-    ['no look-ahead', { lookahead: 0 }],
-    ['a look-ahead without end', { lookahead: 9 }],
-    ['a leak before the silent have dropped out', { leakAfter: shortestLeak(genesis) - 1, minCommittee: 1 }],
-    ['a leak longer than an answer to who comes back', { leakAfter: LONGEST_LEAK + 1, minCommittee: 1 }],
-    ['a leak with a committee that falls back to one', { leakAfter: 40, minCommittee: 4 }],
-    ['a leak beside an authority', { leakAfter: 40, minCommittee: 1, authority: genesis.agents[0]!.publicKey }],
-    ['an authority of small order', { authority: new Uint8Array(32).fill(1, 0, 1) }],
+    ['invalid family parameters', config({ parameters: Uint8Array.of(1, 2, 3) })],
+    ['a block interval that is too short', config({ blockIntervalMs: 99 })],
+    ['a block interval that is too long', config({ blockIntervalMs: 86_400_001 })],
+    ['a slot that is too short', config({ slotMs: 19 })],
+    ['a slot that is too long', config({ slotMs: 600_001 })],
+    ['an epoch length of zero', { epochLength: 0 }],
+    ['an epoch that is too long', { epochLength: 10_001, heartbeatTtl: 20_000 }],
+    ['a heartbeat lifetime shorter than an epoch', { epochLength: 8, heartbeatTtl: 7 }],
+    ['a look-ahead of zero', { lookahead: 0 }],
+    ['a look-ahead that is too long', { lookahead: 9 }],
+    ['a leak that starts before silent validators have left the set', { leakAfter: shortestLeak(genesis) - 1, minCommittee: 1 }],
+    ['a leak too long to fit in one catch-up reply', { leakAfter: LONGEST_LEAK + 1, minCommittee: 1 }],
+    ['a leak and a minimum committee size above 1', { leakAfter: 40, minCommittee: 4 }],
+    ['both a leak and an authority', { leakAfter: 40, minCommittee: 1, authority: genesis.agents[0]!.publicKey }],
+    ['an authority key of small order', { authority: new Uint8Array(32).fill(1, 0, 1) }],
     [
       'a plot without an owner',
       { plots: [{ owner: new Uint8Array(32), seed: new Uint8Array(32), leaves: 2, leafFunction: 1, root: new Uint8Array(32), registeredAt: 0 }] }
     ],
-    ['no membership', { membership: 0 }],
-    ['unknown membership', { membership: 5 }],
-    ['nobody', { agents: [] }],
-    ['somebody twice', { agents: [genesis.agents[0]!, genesis.agents[0]!] }],
-    ['a key of small order', { agents: [{ ...genesis.agents[0]!, publicKey: new Uint8Array(32) }] }]
+    ['a membership type of zero', { membership: 0 }],
+    ['an unknown membership type', { membership: 5 }],
+    ['no agents', { agents: [] }],
+    ['a duplicate agent', { agents: [genesis.agents[0]!, genesis.agents[0]!] }],
+    ['an agent key of small order', { agents: [{ ...genesis.agents[0]!, publicKey: new Uint8Array(32) }] }]
   ])('rejects a genesis with %s', (_, change) => {
     expect(codeOf(change)).toBe('bad-genesis')
   })

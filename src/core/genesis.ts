@@ -71,7 +71,7 @@ const FIRST_FAMILY = 'midnight'
  */
 export function playgroundConfig(config?: ChainConfig): ChainConfig {
   const first = FAMILIES.find(({ name }) => name === FIRST_FAMILY)
-  assert(first !== undefined, 'the first family is registered')
+  assert(first !== undefined, 'the default family must be registered')
   return { ...(config ?? first.defaultConfig(0)), blockIntervalMs: PLAYGROUND_INTERVAL_MS }
 }
 
@@ -114,22 +114,22 @@ export function createGenesis(options: NetworkOptions): Genesis {
  */
 export function checkGenesis(genesis: Genesis): Result<Genesis> {
   const refuse = (detail: string) => fail('bad-genesis', detail)
-  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return refuse(`version ${genesis.schemaVersion} is not known here`)
+  if (genesis.schemaVersion < STATE_VERSION || genesis.schemaVersion > RULES_VERSION) return refuse(`rules version ${genesis.schemaVersion} is not supported by this release`)
   const bad = checkConfig(genesis.config)
   if (bad !== null) return refuse(bad.detail)
-  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return refuse('epoch length outside 1 … 10,000')
-  if (genesis.heartbeatTtl < genesis.epochLength) return refuse('heartbeat lifetime shorter than an epoch')
-  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return refuse(`lookahead outside 1 … ${MAX_LOOKAHEAD_EPOCHS} epochs`)
+  if (genesis.epochLength < 1 || genesis.epochLength > 10_000) return refuse(`the epoch length must be from 1 to 10,000 blocks (got ${genesis.epochLength})`)
+  if (genesis.heartbeatTtl < genesis.epochLength) return refuse(`the heartbeat lifetime must be at least one epoch (got ${genesis.heartbeatTtl} blocks)`)
+  if (genesis.lookahead < 1 || genesis.lookahead > MAX_LOOKAHEAD_EPOCHS) return refuse(`the look-ahead must be from 1 to ${MAX_LOOKAHEAD_EPOCHS} epochs (got ${genesis.lookahead})`)
   const leak = checkLeak(genesis)
   if (leak !== null) return refuse(leak)
-  if (!MEMBERSHIPS.includes(genesis.membership)) return refuse('unknown membership')
-  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return refuse('unknown way to resolve conflicts')
-  if (genesis.agents.length === 0) return refuse('no agents')
+  if (!MEMBERSHIPS.includes(genesis.membership)) return refuse(`membership type ${genesis.membership} is unknown`)
+  if (genesis.conflictStrategy < STRATEGY_MAJORITY || genesis.conflictStrategy > STRATEGY_SOCIAL) return refuse(`conflict resolution strategy ${genesis.conflictStrategy} is unknown`)
+  if (genesis.agents.length === 0) return refuse('the genesis must list at least one agent')
   const keys = new Set(genesis.agents.map(agent => toHex(agent.publicKey)))
   if (keys.size !== genesis.agents.length) return refuse('an agent is listed twice')
-  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return refuse('a public key is not acceptable')
-  if (!isNobody(genesis.authority) && !isAcceptableKey(genesis.authority)) return refuse('the authority key is not acceptable')
-  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return refuse('a plot without an owner')
+  if (!genesis.agents.every(agent => isAcceptableKey(agent.publicKey))) return refuse('the public key of an agent is not a valid Ed25519 key')
+  if (!isNobody(genesis.authority) && !isAcceptableKey(genesis.authority)) return refuse('the authority key is not a valid Ed25519 key')
+  if (!genesis.plots.every(plot => keys.has(toHex(plot.owner)) && plot.registeredAt === 0)) return refuse('every plot must belong to a listed agent and be registered at height 0')
   return ok(genesis)
 }
 
@@ -144,12 +144,12 @@ export function shortestLeak({ heartbeatTtl, epochLength, lookahead }: Pick<Gene
 function checkLeak(genesis: Genesis): string | null {
   const { leakAfter, minCommittee, authority } = genesis
   if (leakAfter === 0) return null
-  if (!isNobody(authority)) return 'a room goes on by its authority or by a leak, not by both'
+  if (!isNobody(authority)) return 'a room can have an authority or a leak, but not both'
   // With a higher minimum, a set could fall back to its longest-registered member alone, while the
   // other members might still form a quorum.
-  if (minCommittee !== 1) return 'a leak needs a committee from the first member on'
+  if (minCommittee !== 1) return `a room with a leak needs a minimum committee size of 1 (got ${minCommittee})`
   const shortest = shortestLeak(genesis)
-  return leakAfter < shortest || leakAfter > LONGEST_LEAK ? `a leak outside ${shortest} … ${LONGEST_LEAK} heights` : null
+  return leakAfter < shortest || leakAfter > LONGEST_LEAK ? `the leak must be from ${shortest} to ${LONGEST_LEAK} heights (got ${leakAfter})` : null
 }
 
 export function decodeGenesis(bytes: Uint8Array): Result<Genesis> {

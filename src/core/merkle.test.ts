@@ -69,15 +69,15 @@ describe('Merkle trees', () => {
     const tree = treeOf(values)
     const [sibling, uncle] = merklePath(tree, 0) as [Uint8Array, Uint8Array]
     const inner = new Uint8Array([...taggedHash('merkle-leaf', values[0]!), ...sibling])
-    expect(rootFromPath(inner, 0, [uncle]), 'its two children as one value').not.toEqual(rootOf(tree))
-    expect(rootFromPath(taggedHash('merkle-node', inner), 0, [uncle]), 'its hash as a value').not.toEqual(rootOf(tree))
-    expect(toHex(taggedHash('merkle-node', inner)), 'the hashes that such a forger would need do exist').toBe(toHex(tree.nodes.slice(2 * 32, 3 * 32)))
+    expect(rootFromPath(inner, 0, [uncle]), 'the two children presented as one value').not.toEqual(rootOf(tree))
+    expect(rootFromPath(taggedHash('merkle-node', inner), 0, [uncle]), 'the node hash presented as a value').not.toEqual(rootOf(tree))
+    expect(toHex(taggedHash('merkle-node', inner)), 'the forged input matches a real inner node').toBe(toHex(tree.nodes.slice(2 * 32, 3 * 32)))
   })
 
   it('throws if the count is not a power of two or the index is out of range', () => {
     for (const count of [0, 3, 6, -2, 1.5]) expect(() => merkleTree(count, () => new Uint8Array(1))).toThrow('power of two')
     expect(() => merkleRoot(3, () => new Uint8Array(1))).toThrow('power of two')
-    expect(() => merklePath(treeOf(valuesOf(4)), 4)).toThrow('no such value')
+    expect(() => merklePath(treeOf(valuesOf(4)), 4)).toThrow('must be within the Merkle tree')
   })
 
   it('returns copies of roots and paths, so modifying them does not change the tree', () => {

@@ -53,7 +53,7 @@ function nodeAt(nodes: Uint8Array, number: number): Uint8Array {
  * @param valueAt returns the value at an index from 0 to count − 1; it may have any length
  */
 export function merkleTree(count: number, valueAt: (index: number) => Uint8Array): MerkleTree {
-  assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of values')
+  assert(isPowerOfTwo(count), 'the number of values in a Merkle tree must be a power of two')
   const nodes = new Uint8Array(2 * count * HASH_BYTES)
   for (let index = 0; index < count; index++) nodes.set(leafHash(valueAt(index)), (count + index) * HASH_BYTES)
   return joined(nodes, count)
@@ -71,7 +71,7 @@ function joined(nodes: Uint8Array, count: number): MerkleTree {
  */
 export function nodesAbove(roots: Uint8Array): MerkleTree {
   const count = roots.length / HASH_BYTES
-  assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of parts')
+  assert(isPowerOfTwo(count), 'the number of subtree roots must be a power of two')
   const nodes = new Uint8Array(2 * count * HASH_BYTES)
   nodes.set(roots, count * HASH_BYTES)
   return joined(nodes, count)
@@ -83,7 +83,7 @@ export function rootOf(tree: MerkleTree): Uint8Array {
 
 /** Computes only the root, holding one node per level in memory. */
 export function merkleRoot(count: number, valueAt: (index: number) => Uint8Array): Uint8Array {
-  assert(isPowerOfTwo(count), 'a Merkle tree has a power of two of values')
+  assert(isPowerOfTwo(count), 'the number of values in a Merkle tree must be a power of two')
   const waiting: Uint8Array[] = []
   for (let index = 0; index < count; index++) {
     let node = leafHash(valueAt(index))
@@ -97,7 +97,7 @@ export function merkleRoot(count: number, valueAt: (index: number) => Uint8Array
  * Returns the inclusion proof of a value, which is its sibling at each level from the leaf upwards.
  */
 export function merklePath(tree: MerkleTree, index: number): Uint8Array[] {
-  assert(index >= 0 && index < tree.count, 'no such value')
+  assert(index >= 0 && index < tree.count, 'the value index must be within the Merkle tree')
   const siblings: Uint8Array[] = []
   for (let number = tree.count + index; number > 1; number >>= 1) siblings.push(nodeAt(tree.nodes, number ^ 1).slice())
   return siblings

@@ -18,7 +18,7 @@ function judge(text: string): void {
   }
   expect(utf8(checked.value).length).toBeLessThanOrEqual(MAX_NAME_BYTES)
   expect(nameFromBytes(nameToBytes(checked.value))).toBe(checked.value)
-  expect(checkName(checked.value), 'checking twice changes nothing').toEqual(checked)
+  expect(checkName(checked.value), 'checkName is idempotent').toEqual(checked)
 }
 
 describe('name validation and encoding', () => {

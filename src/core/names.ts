@@ -14,9 +14,9 @@ const FORBIDDEN = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]/u
 export function checkName(name: string): Result<string> {
   const trimmed = name.normalize('NFC').trim()
   if (trimmed.length === 0) return fail('bad-name', 'a name needs at least one visible character')
-  if (FORBIDDEN.test(trimmed)) return fail('bad-name', 'a name may not hold control or invisible characters')
+  if (FORBIDDEN.test(trimmed)) return fail('bad-name', 'a name must not contain control or invisible characters')
   if (utf8(trimmed).length > MAX_NAME_BYTES)
-    return fail('bad-name', `a name has room for ${MAX_NAME_BYTES} letters of English, and for fewer of most other scripts`)
+    return fail('bad-name', `a name can have at most ${MAX_NAME_BYTES} English letters, and fewer in most other scripts`)
   return ok(trimmed)
 }
 

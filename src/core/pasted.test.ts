@@ -23,13 +23,13 @@ describe('extractPastedJson', () => {
   const OBJECT = { name: 'Zoë “Z” Müller', secretKey: HASH, promised: { height: 3 } }
   const TEXT = JSON.stringify(OBJECT, null, 2)
   it.each([
-    ['as it is', TEXT],
-    ['in a fence', `\`\`\`json\n${TEXT}\n\`\`\``],
-    ['quoted in a mail', TEXT.replace(/^/gm, '> ')],
+    ['without decoration', TEXT],
+    ['in a code fence', `\`\`\`json\n${TEXT}\n\`\`\``],
+    ['quoted in an email', TEXT.replace(/^/gm, '> ')],
     ['quoted twice, after a greeting', `Hi,\n\n${TEXT.replace(/^/gm, '> > ')}\n\nBye.`],
-    ['in quotes of a text program', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
-    ['with a line broken in the middle of the key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
-    ['with a point behind it', `${TEXT}.`]
+    ['with curly quotes from a word processor', TEXT.replaceAll('“Z”', 'Z').replaceAll('"', '”')],
+    ['with a line break inside the secret key', TEXT.replace(HASH, `${HASH.slice(0, 20)}\r\n${HASH.slice(20)}`)],
+    ['followed by a full stop', `${TEXT}.`]
   ])('extracts an object %s', (_, text) => expect(JSON.parse(pastedJson(text))).toEqual(text.includes('“Z”') ? OBJECT : { ...OBJECT, name: 'Zoë Z Müller' }))
   it('returns the input unchanged if it contains no object', () => expect(pastedJson('> hello {')).toBe('> hello {'))
 })

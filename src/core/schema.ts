@@ -86,7 +86,7 @@ class SafeUint64Type extends UintNumberType {
 
   override value_deserializeFromBytes(...bytes: Parameters<UintNumberType['value_deserializeFromBytes']>): number {
     const value = super.value_deserializeFromBytes(...bytes)
-    if (!Number.isSafeInteger(value)) throw new Error('a time from 2^53 on')
+    if (!Number.isSafeInteger(value)) throw new Error('a time or count must be below 2^53')
     return value
   }
 }

@@ -81,7 +81,7 @@ describe('midnight golden vectors', () => {
       let seed = genesisSeed
       let previous = tagged('seed', seed)
       for (const block of blocks) {
-        expect(block.rankSeed, `height ${block.height}: seed of two heights before`).toBe(previous)
+        expect(block.rankSeed, `height ${block.height} must rank by the beacon of two heights earlier`).toBe(previous)
         const alpha = bytes(tagged('vrf', networkId, u32(block.height), seed))
         expect(ECVRF.verify(bytes(block.proposer), alpha, bytes(block.vrf))).toEqual(bytes(block.vrfOutput))
         previous = seed

@@ -111,7 +111,7 @@ describe('message kinds', () => {
     for (const name of NAMES) {
       for (const [door, allowed] of Object.entries(DOORS)) {
         const decoded = decodeMessage(Uint8Array.of(MESSAGES[name].id), allowed)
-        expect(decoded.ok, `${name} at ${door}`).toBe(false)
+        expect(decoded.ok, `${name} on the ${door} channel`).toBe(false)
         if (!decoded.ok && !allowed.includes(name)) expect(decoded.code).toBe('unexpected-kind')
       }
     }

@@ -114,7 +114,7 @@ export function decodeMessage<N extends MessageName>(bytes: Uint8Array, allowed:
   const first = bytes[0]
   if (first === undefined) return fail('empty')
   const kind = byId.get(first)
-  if (kind === undefined) return fail('unknown-kind', `kind ${first}`)
+  if (kind === undefined) return fail('unknown-kind', `message kind ${first} is unknown`)
   if (!(allowed as readonly string[]).includes(kind)) return fail('unexpected-kind', kind)
   const { schema, maxBytes } = MESSAGES[kind]
   const result = decode(schema as unknown as Schema<unknown>, bytes.slice(1), maxBytes)

@@ -45,7 +45,7 @@ describe('a single node (R11)', () => {
     table.run(8000)
     const { height, hash, parent } = table.cores[0]!.tree.final
     table.run(2000 * (KEPT_FINAL_BLOCKS + 4))
-    expect(table.cores[0]!.tree.get(hash), 'the premise').toBeUndefined()
+    expect(table.cores[0]!.tree.get(hash), 'the block should have left the tree').toBeUndefined()
     table.give(0, { type: 'stored', row: { kind: 'notarise', height, hash, parent }, outcome: { ok: true } })
     expect(table.disks[0]!.blocks.has(hash)).toBe(true)
   })
@@ -216,7 +216,7 @@ describe('opening from a store', () => {
     const record = opened.value.rounds.record(height)
     expect([...record.promised]).toEqual([other.hash])
     expect(record.proposedOn.has(root.hash)).toBe(true)
-    expect(record.notarise.get(other.hash)?.size, 'its own vote is signed and counted again').toBe(1)
+    expect(record.notarise.get(other.hash)?.size, 'the stored vote should be signed and counted again').toBe(1)
     const effects = opened.value.handle({ type: 'tick' }, table.now + 60_000)
     expect(effects.filter(effect => effect.type === 'store' && effect.row.kind === 'propose' && effect.row.height === height)).toEqual([])
   })
@@ -253,13 +253,13 @@ describe('opening from a store', () => {
     const cut = { ...snapshot!, manifest: snapshot!.manifest.slice(0, 100) }
     const flipped = { ...snapshot!, manifest: snapshot!.manifest.map((byte, i) => (i === 3 ? byte ^ 1 : byte)) }
     const broken: [string, Stored][] = [
-      ['a block cut short', { ...stored, blocks: stored.blocks.map((block, i) => (i === 1 ? { ...block, bytes: block.bytes.slice(0, 50) } : block)) }],
-      ['the block of the snapshot is gone', { ...stored, blocks: stored.blocks.slice(1) }],
-      ['a block between snapshot and final is gone', { ...stored, blocks: stored.blocks.filter((_, i) => i !== 1) }],
-      ['the final block is gone', { ...stored, final: { ...stored.final, hash: 'ff'.repeat(32) } }],
-      ['a snapshot cut short', { ...stored, snapshot: cut }],
-      ['a snapshot with another bit', { ...stored, snapshot: flipped }],
-      ['all blocks are gone', { ...stored, snapshot: null, blocks: [] }]
+      ['truncated block', { ...stored, blocks: stored.blocks.map((block, i) => (i === 1 ? { ...block, bytes: block.bytes.slice(0, 50) } : block)) }],
+      ['missing snapshot block', { ...stored, blocks: stored.blocks.slice(1) }],
+      ['missing block between the snapshot and the final block', { ...stored, blocks: stored.blocks.filter((_, i) => i !== 1) }],
+      ['missing final block', { ...stored, final: { ...stored.final, hash: 'ff'.repeat(32) } }],
+      ['truncated snapshot', { ...stored, snapshot: cut }],
+      ['snapshot with a flipped bit', { ...stored, snapshot: flipped }],
+      ['all blocks missing', { ...stored, snapshot: null, blocks: [] }]
     ]
     for (const [what, damaged] of broken) expect(reopen(table, damaged), what).toMatchObject({ ok: false, code: 'damaged-store' })
   })

@@ -629,7 +629,7 @@ export class NodeCore {
   #advance(now: number): number {
     let advanced = this.rounds.advance(now)
     for (let pass = 0; advanced.actions.length > 0; pass++) {
-      assert(pass < MAX_PASSES, 'the rules settle')
+      assert(pass < MAX_PASSES, 'the consensus rules must settle within MAX_PASSES passes')
       for (const action of advanced.actions) this.#perform(action, now)
       advanced = this.rounds.advance(now)
     }

@@ -48,9 +48,9 @@ const GOODBYE_MS = 2000
 const PARTED = {
   chain: CONFLICT_WITH_AUTHORITY,
   peer: CONFLICT_WITH_PEER,
-  rules: 'The room has taken rules that this program does not know. Reload the page, or start a newer version.'
+  rules: 'The room has switched to rules that this version does not support. Reload the page or start a newer version.'
 }
-const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no place for plots of its own; it keeps a small one in memory.' }
+const NO_PLOTS: ApiFailure = { ok: false, code: 'no-plots', message: 'This node has no storage for plots. It only holds one small plot in memory.' }
 /** How often the node audits a part of its state and measures event loop delay. */
 const PULSE_MS = 500
 

@@ -61,7 +61,7 @@ class MemoryHandle implements Medium {
     after.apply({ removals: changes.removals, additions: copied(changes.additions) })
     // A write that does not increase the size is always accepted.
     if (after.usedBytes > Math.max(medium.limitBytes, medium.tables.usedBytes))
-      throw new StoreError('full', 'The memory kept for blocks is used up. Allow this site to store data, or close the tab and open it again.')
+      throw new StoreError('full', 'The in-memory block store is full. Allow this site to store data, or close the tab and open it again.')
     medium.tables = after
     return structuredClone(result)
   }

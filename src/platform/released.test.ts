@@ -41,7 +41,7 @@ const cache = new VerificationCache()
 const verifier = createAsyncVerifier({ cache, fast: { verify: async check => fast.verify(check) } })
 const syncVerifier = createSyncVerifier({ cache, fast })
 const never = (): never => {
-  throw new Error('the key is there')
+  throw new Error('not expected to be called: the store already holds a key and a readable chain')
 }
 
 interface Index {

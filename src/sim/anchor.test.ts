@@ -30,14 +30,14 @@ describe('recovery checkpoint', () => {
     simulation.runUntil(at(45))
     const [held] = finals(simulation)
     simulation.runUntil(at(120))
-    expect(finals(simulation)[0], 'no quorum, nothing final').toBe(held)
+    expect(finals(simulation)[0], 'nothing is finalised without a quorum').toBe(held)
     const tentative = simulation.nodes[0]!.core.head()
     expect(tentative.height).toBeGreaterThan(held! + 5)
     expect(simulation.nodes[0]!.core.stalled).toBe(true)
 
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(122))
-    expect(finals(simulation)[0], 'what was tentative is final').toBeGreaterThanOrEqual(tentative.height)
+    expect(finals(simulation)[0], 'the tentative chain is finalised').toBeGreaterThanOrEqual(tentative.height)
     expect(simulation.checkers.hashAt(tentative.height)).toBe(tentative.hash)
     simulation.runUntil(at(160))
     const after = finals(simulation)
@@ -60,7 +60,7 @@ describe('recovery checkpoint', () => {
     expect(Math.min(...now)).toBeGreaterThan(anchored + 20)
     expect(Math.max(...now) - Math.min(...now)).toBeLessThanOrEqual(1)
     const { rounds } = simulation.nodes[0]!.core
-    expect(rounds.setAt(rounds.round)!.weights.size, 'the returned have seats again').toBe(NODES)
+    expect(rounds.setAt(rounds.round)!.weights.size, 'the returning nodes are validators again').toBe(NODES)
   })
 
   it.each([1, 2, 3])(
@@ -106,7 +106,7 @@ describe('recovery checkpoint', () => {
       }
     }
     simulation.runUntil(at(120 + stall))
-    expect(blamed, 'nobody has lied').toEqual([])
+    expect(blamed, 'no honest peer is penalised').toEqual([])
     const now = finals(simulation)
     expect(Math.max(...now) - Math.min(...now), `back after ${stall} s`).toBeLessThanOrEqual(1)
   })
@@ -119,7 +119,7 @@ describe('recovery checkpoint', () => {
     simulation.restart(0)
     simulation.runUntil(at(103))
     const [held] = finals(simulation)
-    expect(simulation.nodes[1]!.core.head().height, 'the premise').toBeGreaterThan(simulation.nodes[0]!.core.head().height)
+    expect(simulation.nodes[1]!.core.head().height, 'precondition: the authority is behind its peer').toBeGreaterThan(simulation.nodes[0]!.core.head().height)
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(103) + 60)
     simulation.crash(0, 1000, 'lost')
@@ -133,7 +133,7 @@ describe('recovery checkpoint', () => {
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
     simulation.runUntil(at(37))
     const held = simulation.nodes[0]!.core.tree.final.height
-    expect(simulation.nodes[0]!.core.head().height, 'the premise').toBe(held)
+    expect(simulation.nodes[0]!.core.head().height, 'precondition: there are no tentative blocks').toBe(held)
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(37) + 300)
     for (const node of [0, 1]) simulation.crash(node, 1000, 'kept')

@@ -24,18 +24,18 @@ function room(seed: number, nodes: number, kind: typeof BREAKS | typeof LEAKS, f
 
 describe('groups of nodes that go offline and return', () => {
   const anchored = [
-    ['S1: whose vote alone was a quorum opens again and goes on before it has met anybody', 100, 3, 'midnight', ''],
-    ['S1: the same among four, of whom one had run out', 107, 4, 'chaos', ''],
-    ['S3: who is closed between an anchor and the block that carries it counts votes by the old set', 108, 4, 'midnight', 'firstToQuorum']
+    ['S1: a validator that is a quorum by itself restarts and finalises before it contacts any peer', 100, 3, 'midnight', ''],
+    ['S1: a validator finalises alone after a restart, in a room of four with one expired member', 107, 4, 'chaos', ''],
+    ['S3: a node that stops between a checkpoint and the block that carries it counts votes against the old set', 108, 4, 'midnight', 'firstToQuorum']
   ] as const
   it.each(anchored)('with checkpoints, avoids the bug "%s"', (_, seed, nodes, family, mode) => {
     expect(room(seed, nodes, BREAKS, family, mode).run().minFinalHeight).toBeGreaterThan(100)
   })
 
   const leaking = [
-    ['L1: a certificate from below the leak comes after it, and two of five wait for a set that nobody names', 100],
-    ['S1: between two certificates lie more blocks than one answer holds; who returns cannot follow, and leaks alone', 101],
-    ['L2: heartbeats for a branch that has lost keep back all that their sender wants', 104]
+    ['L1: a certificate from before the leak arrives late, and two of five nodes wait for a set that no state names', 100],
+    ['S1: two certificates are further apart than one reply can span, so a returning node cannot sync and leaks alone', 101],
+    ['L2: heartbeats for an abandoned branch block all later transactions of their sender', 104]
   ] as const
   it.each(leaking)('with a leak, avoids the bug "%s"', (_, seed) => {
     expect(room(seed, 5, LEAKS).run().minFinalHeight).toBeGreaterThan(50)
@@ -47,13 +47,13 @@ describe('groups of nodes that go offline and return', () => {
     for (const gone of [2, 3, 4]) simulation.crash(gone, null)
     simulation.runUntil(at(60))
     const { core } = simulation.nodes[0]!
-    expect(core.presence(core.now).present, 'whose old votes are still handed on is missing all the same').toBe(2)
+    expect(core.presence(core.now).present, 'an offline validator counts as missing even while peers relay its old votes').toBe(2)
     simulation.submit(0, { kind: 'reanchor' })
     simulation.runUntil(at(60) + 400)
     const anchored = simulation.nodes[1]!.core
     const carried = anchored.tree.final.state!.currentSet.weights.size
     const next = anchored.rounds.round
-    expect([anchored.rounds.setAt(next)!.weights.size, carried], 'the premise: the state does not name the new set yet').toEqual([2, 5])
+    expect([anchored.rounds.setAt(next)!.weights.size, carried], 'precondition: the state does not contain the new set yet').toEqual([2, 5])
     simulation.crash(1, null, 'kept')
     simulation.restart(1)
     expect(simulation.nodes[1]!.core.rounds.setAt(next)!.weights.size).toBe(2)

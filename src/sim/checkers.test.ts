@@ -115,20 +115,20 @@ describe('safety checkers', () => {
     const row = { kind: 'finalise' as const, height: 1, hash: first.hash, parent: first.parent }
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.promised(node, row)
-    expect(() => commit(0, batch([first], [a, b, c]))).toThrow(/^S3.*node 2 never gave/)
+    expect(() => commit(0, batch([first], [a, b, c]))).toThrow(/^S3.*node 2 never cast/)
     // The checkers do not know the signing records of a Byzantine node, so they accept its vote.
     commit(1, batch([first], [a, b, d]))
     const ahead = stored(certificateFor(network, [a, b, d], second), second.hash)
-    expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never gave/)
+    expect(() => commit(0, { ...EMPTY_BATCH, certificates: [ahead] })).toThrow(/^S3.*node \d never cast/)
   })
 
   it('accepts a snapshot that no honest node has finalised only if enough votes for it exist (S3)', () => {
     const taken = { ...batch([first]), certificates: [], snapshot: snapshotOf(first) }
-    expect(() => commit(1, taken)).toThrow(/^S3.*took over/)
+    expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     const finalise = (block: BlockEntry) => ({ kind: 'finalise' as const, height: block.height, hash: block.hash, parent: block.parent })
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     checkers.promised(0, finalise(second))
-    expect(() => commit(1, taken)).toThrow(/^S3.*took over/)
+    expect(() => commit(1, taken)).toThrow(/^S3.*adopted a snapshot/)
     checkers = new Checkers(network.rules, undefined, { isHonest: node => node !== 3 })
     for (const node of [0, 1]) checkers.promised(node, finalise(second))
     commit(1, taken)
@@ -200,7 +200,7 @@ describe('safety checkers', () => {
     commit(0, alone(taken))
     const manifest = taken.snapshot.manifest.map((byte, i) => (i === taken.snapshot.manifest.length - 1 ? byte ^ 1 : byte))
     expect(() => commit(1, alone({ ...taken, snapshot: { ...taken.snapshot, manifest } }))).toThrow(/^S8/)
-    expect(() => commit(1, alone({ ...taken, chunks: taken.chunks.slice(1) }))).toThrow(/^S8.*not whole/)
+    expect(() => commit(1, alone({ ...taken, chunks: taken.chunks.slice(1) }))).toThrow(/^S8.*incomplete/)
     expect(() => commit(1, alone(snapshotOf({ ...rival, height: 1 })))).toThrow(/^S8/)
     const disk = (block: BlockEntry): Stored => ({
       genesis: new Uint8Array(),
@@ -228,7 +228,7 @@ describe('safety checkers', () => {
   it('detects an adopted snapshot of a block that conflicts with the final chain (S1)', () => {
     commit(0, batch([first]))
     commit(1, { ...batch([first]), certificates: [], snapshot: snapshotOf(first) })
-    expect(() => commit(3, { ...batch([rival]), snapshot: snapshotOf(first) })).toThrow(/^S1.*took over/)
+    expect(() => commit(3, { ...batch([rival]), snapshot: snapshotOf(first) })).toThrow(/^S1.*adopted a snapshot/)
   })
 
   it('detects a stored block that cannot be decoded (S2)', () => {
@@ -242,7 +242,7 @@ describe('safety checkers', () => {
 })
 
 describe('liveness checkers', () => {
-  const pace = { slotMs: 1200, blockIntervalMs: 2000, liars: 1, taste: true, leakMs: 0, turnSlots: 0 }
+  const pace = { slotMs: 1200, blockIntervalMs: 2000, byzantineCount: 1, taste: true, leakMs: 0, turnSlots: 0 }
   const fine: Progress = {
     pace,
     calmMs: 200_000,
@@ -258,7 +258,7 @@ describe('liveness checkers', () => {
   it('detects a long stall or too few final blocks (L1), and a node that stays behind (L3)', () => {
     demandLiveness(fine)
     expect(() => demandLiveness({ ...fine, silence: { node: 1, from: 110_000, ms: 50_000 } })).toThrow(/^L1.*node 1 for 50.0 s from 110.0 s on/)
-    expect(() => demandLiveness({ ...fine, finalAtHeal: 112 })).toThrow(/^L1.*are due/)
+    expect(() => demandLiveness({ ...fine, finalAtHeal: 112 })).toThrow(/^L1.*expected at least/)
     expect(() => demandLiveness({ ...fine, honest: [...fine.honest, { index: 2, final: 100 }] })).toThrow(/^L3.*node 2/)
     // Four heights were finalised together, and the certificate has not reached every node yet.
     demandLiveness({ ...fine, settled: 115, honest: [...fine.honest, { index: 2, final: 115 }] })
@@ -275,7 +275,7 @@ describe('liveness checkers', () => {
   it('allows a stall of three rounds lost to tastes of 7, 7 and 3 slots, one per Byzantine node, and one that finalises (L1)', () => {
     const round = (slotMs: number, tasteSlots: number) => 2000 + slotMs * (1 + tasteSlots + 1)
     expect(patienceMs(pace)).toBe(round(1200, 7) + round(1200, 7) + round(1200, 3) + round(1800, 1) + round(2700, 0))
-    expect(patienceMs({ ...pace, liars: 0, taste: false })).toBeLessThan(patienceMs(pace) / 3)
+    expect(patienceMs({ ...pace, byzantineCount: 0, taste: false })).toBeLessThan(patienceMs(pace) / 3)
   })
 
   it('detects a transaction that is excluded for too long, unless another transaction used its nonce (L2)', () => {

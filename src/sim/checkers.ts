@@ -189,7 +189,7 @@ export class Checkers {
     // earlier state names their validator set.
     for (const certificate of batch.certificates) this.#checkQuorum(node, certificate)
     if (final === null || batch.snapshot !== null || this.#anchors.some(({ hash }) => hash === final.hash)) return
-    if (!isByVotes) throw new Violation('S3', `node ${node} made ${final.height} final without a certificate`)
+    if (!isByVotes) throw new Violation('S3', `node ${node} finalised height ${final.height} without a certificate`)
   }
 
   /**
@@ -224,17 +224,17 @@ export class Checkers {
     const known = this.#chain[height]
     if (known !== undefined) {
       if (known.hash !== hash)
-        throw new Violation('S1', `height ${height}: node ${node} made ${hash.slice(0, 8)} final, another made ${known.hash.slice(0, 8)} final`)
+        throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node finalised ${known.hash.slice(0, 8)}`)
       return
     }
     this.#expect(node, height, hash)
     this.#foreseen.delete(height)
     const parent = this.#chain[height - 1]
-    if (parent?.state == null) throw new Violation('S2', `node ${node} made height ${height} final before ${height - 1}`)
+    if (parent?.state == null) throw new Violation('S2', `node ${node} finalised height ${height} before height ${height - 1}`)
     const result = executeBlock(this.#rules, parent.state, fromHex(parent.hash)!, block.header, block.transactions)
-    if (!result.ok) throw new Violation('S4', `height ${height}: the second computation refuses the final block: ${result.code} ${result.detail}`)
-    if (!equalBytes(result.value.root, block.header.stateRoot)) throw new Violation('S4', `height ${height}: another state root`)
-    if (supplyOf(result.value) !== this.#supply) throw new Violation('S6', `height ${height}: the supply changed`)
+    if (!result.ok) throw new Violation('S4', `height ${height}: the reference execution rejects the final block: ${result.code} ${result.detail}`)
+    if (!equalBytes(result.value.root, block.header.stateRoot)) throw new Violation('S4', `height ${height}: the state root differs from that of the reference execution`)
+    if (supplyOf(result.value) !== this.#supply) throw new Violation('S6', `height ${height}: the total supply changed`)
     this.#checkNonces(parent.state, result.value, block)
     this.#checkTime(block.header)
     this.#checkRank(parent.state, block.header, hash)
@@ -268,7 +268,7 @@ export class Checkers {
       const first = before.agent(sender)?.nonce ?? 0
       const used = block.transactions.filter(other => equalBytes(other.sender, sender)).map(other => other.nonce)
       if (used.some((nonce, i) => nonce !== first + i) || after.agent(sender)!.nonce !== first + used.length)
-        throw new Violation('S9', `height ${block.header.height}: a nonce was used twice, or out of its turn`)
+        throw new Violation('S9', `height ${block.header.height}: a nonce was used twice or out of order`)
     }
   }
 
@@ -283,7 +283,7 @@ export class Checkers {
     if (timestamp > now() + slotMs + CLOCK_ERROR_MS)
       throw new Violation(
         'R10',
-        `height ${height}: a block of ${toHex(header.proposer).slice(0, 8)} from ${((timestamp - now()) / 1000).toFixed(1)} s ahead is final`
+        `height ${height}: the final block by ${toHex(header.proposer).slice(0, 8)} has a timestamp ${((timestamp - now()) / 1000).toFixed(1)} s in the future`
       )
   }
 
@@ -303,7 +303,7 @@ export class Checkers {
     const start = family.dueAt(parent)
     const inTime = Math.max(own.at, family.voteTime(parent, header, { start, anchor: start, slotMs })) - (this.options.reachMs ?? 0)
     const better = rivals.find(rival => equalBytes(rival.header.parent, header.parent) && family.compare(rival.header, header) < 0 && rival.at <= inTime)
-    if (better !== undefined) throw new Violation('R1', `height ${header.height}: rank ${header.rank} is final although rank ${better.header.rank} was there`)
+    if (better !== undefined) throw new Violation('R1', `height ${header.height}: rank ${header.rank} was finalised although rank ${better.header.rank} was announced in time`)
   }
 
   /** Checks F1 (proof of sync): every heartbeat must refer to a block of this chain. */
@@ -312,7 +312,7 @@ export class Checkers {
       if (kind !== TX_HEARTBEAT) continue
       const heartbeat = decode(HeartbeatPayload, payload)
       if (!heartbeat.ok || this.#chain[heartbeat.value.height]?.hash !== toHex(heartbeat.value.hash))
-        throw new Violation('F1', `height ${header.height}: a heartbeat that names no block of this chain`)
+        throw new Violation('F1', `height ${header.height}: a heartbeat refers to a block that is not in this chain`)
     }
   }
 
@@ -324,10 +324,10 @@ export class Checkers {
     if (space === null || !space.ok) return
     const { plot, leaf, score } = space.value
     const owner = parent.plots()[plot]?.owner
-    if (owner === undefined || !equalBytes(owner, proposer)) throw new Violation('F2', `height ${height}: a proof of space out of a plot of somebody else`)
+    if (owner === undefined || !equalBytes(owner, proposer)) throw new Violation('F2', `height ${height}: the proof of space comes from a plot that the proposer does not own`)
     const key = `${plot}/${leaf}/${toHex(score)}`
     const before = this.#claims.get(key)
-    if (before !== undefined) throw new Violation('F2', `height ${height}: the proof of space that counted at ${before} counts again`)
+    if (before !== undefined) throw new Violation('F2', `height ${height}: the proof of space was already used at height ${before}`)
     this.#claims.set(key, height)
     if (this.#claims.size > KEPT_CLAIMS) this.#claims.delete(this.#claims.keys().next().value!)
   }
@@ -340,12 +340,12 @@ export class Checkers {
    */
   #checkUndo(height: number, parent: WorldState, after: WorldState): void {
     const before = this.#newest
-    if (!equalBytes(parent.encode(), before)) throw new Violation('S7', `height ${height}: applying the block has changed the state before it`)
+    if (!equalBytes(parent.encode(), before)) throw new Violation('S7', `height ${height}: executing the block modified the parent state`)
     this.#newest = after.encode()
     if (height % PLAIN_ROOT_EVERY !== 1) return
     const plain = decode(State, before)
     if (!plain.ok || !equalBytes(State.hashTreeRoot(plain.value), parent.root))
-      throw new Violation('S7', `height ${height}: the state before it has another root than its bytes`)
+      throw new Violation('S7', `height ${height}: the root of the parent state does not match its encoding`)
   }
 
   /**
@@ -358,7 +358,7 @@ export class Checkers {
     if (known.hash !== final.hash)
       throw new Violation(
         'S1',
-        `height ${final.height}: node ${node} took over the state of ${final.hash.slice(0, 8)}, others made ${known.hash.slice(0, 8)} final`
+        `height ${final.height}: node ${node} adopted a snapshot of ${final.hash.slice(0, 8)}, but other nodes finalised ${known.hash.slice(0, 8)}`
       )
   }
 
@@ -372,7 +372,7 @@ export class Checkers {
     const liars = isHonest === undefined ? 0 : [...this.#nodes.values()].filter(index => !isHonest(index)).length
     const seats = this.setAt(height)?.weights.size ?? this.#rules.genesis.agents.length
     if (3 * (this.#promises.mostFinalisers(height) + liars) <= 2 * seats)
-      throw new Violation('S3', `node ${node} took over the state of ${height}, which nobody has made final`)
+      throw new Violation('S3', `node ${node} adopted a snapshot at height ${height}, which has too few votes to be final`)
     this.#expect(node, height, hash)
     this.#foreseen.set(height, hash)
   }
@@ -403,7 +403,7 @@ export class Checkers {
   #expect(node: number, height: number, hash: string): void {
     const foreseen = this.#foreseen.get(height)
     if (foreseen !== undefined && foreseen !== hash)
-      throw new Violation('S1', `height ${height}: node ${node} has ${hash.slice(0, 8)}, another took over the state of ${foreseen.slice(0, 8)}`)
+      throw new Violation('S1', `height ${height}: node ${node} finalised ${hash.slice(0, 8)}, but another node adopted a snapshot of ${foreseen.slice(0, 8)}`)
   }
 
   /**
@@ -416,9 +416,9 @@ export class Checkers {
     const parts = new Map(chunks.map(({ root, bytes }) => [root, bytes]))
     for (const root of snapshot.chunkRoots) if (!parts.has(root)) parts.set(root, store.chunk(root) ?? new Uint8Array(0))
     const joined = this.#join(snapshot.manifest, reference.root, parts, new StateIndex())
-    if (!joined.ok) throw new Violation('S8', `node ${node}: its snapshot of ${snapshot.height} is not whole: ${joined.code} ${joined.detail}`)
+    if (!joined.ok) throw new Violation('S8', `node ${node}: the snapshot at height ${snapshot.height} is incomplete or corrupt: ${joined.code} ${joined.detail}`)
     if (!equalBytes(this.#bytesOf(joined.value), this.#bytesOf(reference)))
-      throw new Violation('S8', `node ${node}: its snapshot of ${snapshot.height} is not what a replay gives`)
+      throw new Violation('S8', `node ${node}: the snapshot at height ${snapshot.height} differs from a replay from genesis`)
   }
 
   /**
@@ -437,9 +437,9 @@ export class Checkers {
     if (stored === null) return
     const { final } = restoreTree({ ...this.#rules, executions: this.#replays }, stored, { block: blockIn, state: this.#join })
     const reference = this.#chain[final.height]
-    if (final.hash !== reference?.hash) throw new Violation('S8', `node ${node}: a start from its disk leads to another block at ${final.height}`)
+    if (final.hash !== reference?.hash) throw new Violation('S8', `node ${node}: restoring from its store gives a different block at height ${final.height}`)
     if (reference.state !== null && (final.state === null || !equalBytes(this.#bytesOf(final.state), this.#bytesOf(reference.state))))
-      throw new Violation('S8', `node ${node}: a start from its disk leads to another state at ${final.height}`)
+      throw new Violation('S8', `node ${node}: restoring from its store gives a different state at height ${final.height}`)
   }
 
   /**
@@ -479,7 +479,7 @@ export class Checkers {
   #checkQuorum(node: number, { kind, hash, bytes }: StoredCertificate): void {
     const read = this.#voters.read(bytes)
     if (read?.kind !== (kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE) || read.hash !== hash)
-      throw new Violation('S3', `node ${node} has stored a certificate that is none`)
+      throw new Violation('S3', `node ${node} stored a certificate that is malformed or has the wrong kind or hash`)
     const { height, voters } = read
     // The set is unknown if the certificate is too far ahead of the reference chain. The blocks
     // below it are checked individually afterwards.
@@ -489,7 +489,7 @@ export class Checkers {
     for (const voter of voters) {
       const index = this.#nodes.get(voter)
       if (index !== undefined && this.options.isHonest?.(index) === true && !this.#promises.hasVoted(index, kind, height, hash))
-        throw new Violation('S3', `node ${node}: the certificate of ${height} holds a vote that node ${index} never gave`)
+        throw new Violation('S3', `node ${node}: the certificate at height ${height} contains a vote that node ${index} never cast`)
     }
     const weightIn = ({ weights }: ValidatorSet): number => voters.reduce((sum, voter) => sum + (weights.get(voter) ?? 0), 0)
     const isQuorumOf = (known: ValidatorSet): boolean => areDistinct && 3 * weightIn(known) > 2 * known.total
@@ -498,7 +498,7 @@ export class Checkers {
     // can be that of an earlier checkpoint. This is safe because a notarisation only allows the
     // next block and finalises nothing.
     if (kind !== 'notarise' || !this.#setsBefore(height).some(isQuorumOf))
-      throw new Violation('S3', `node ${node}: the certificate of ${height} has weight ${weightIn(set)} of ${set.total}`)
+      throw new Violation('S3', `node ${node}: the certificate at height ${height} has only weight ${weightIn(set)} of ${set.total}`)
   }
 
   /**
@@ -523,7 +523,7 @@ export class Checkers {
     // R13 allows a notarisation at the height where the abstention starts, because that vote may
     // already have been in flight.
     if (restsAt(rest, height, this.#rules.genesis) && (row.kind === 'finalise' || height > rest!.from))
-      throw new Violation('S5', `node ${node} rests from ${rest!.from} on and votes at ${height}`)
+      throw new Violation('S5', `node ${node} voted at height ${height} although it abstains from height ${rest!.from}`)
     this.#promises.voted(node, row.kind, height, hash)
   }
 
@@ -546,7 +546,7 @@ export class Checkers {
   }
 
   #tooSoon(node: number, height: number): never {
-    throw new Violation('S5', `node ${node} says at ${height} what its disk has not promised`)
+    throw new Violation('S5', `node ${node} published a signature for height ${height} before its signing record was on disk`)
   }
 
   /** Returns true if `checkRanking` has already run for this node's current final block. */
@@ -566,7 +566,7 @@ export class Checkers {
     const own = rules.familyOf(state).ranking(state)
     const expected = this.#rules.familyOf(reference.state).ranking(reference.state)
     if (own.length !== expected.length || own.some(({ publicKey }, rank) => !equalBytes(publicKey, expected[rank]!.publicKey)))
-      throw new Violation('F3', `node ${node}: another line of proposers after ${height} than everybody must have`)
+      throw new Violation('F3', `node ${node}: the proposer ranking after height ${height} differs from the reference ranking`)
   }
 
   /** Checks S10: each of the node's queues and caches must stay within its limit. */
@@ -588,7 +588,7 @@ export class Checkers {
   }
 
   #over(node: number, what: string, size: number, limit: number): never {
-    throw new Violation('S10', `node ${node}: ${what} holds ${size}, limit ${limit}`)
+    throw new Violation('S10', `node ${node}: the size of ${what} is ${size}, above the limit of ${limit}`)
   }
 
   /**

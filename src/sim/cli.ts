@@ -106,32 +106,32 @@ function usage(): never {
   console.log(
     [
       'npm run sim -- [--family NAME,NAME] [--mode NAME] [--nodes 4] [--byzantine 1] [--seeds 20] [--seed-start 1] [--minutes 10] [--interval 2] [--mutant NAME] [--liars KIND,KIND] [--max-seconds N]',
-      '  --mix room      the default: a real room with an authority, under long partitions, reloads, restarts and restores. With liars it is invited, without',
-      '                  them open; unless given, the seed picks 4 to 7 nodes and 0 or 1 liars',
+      '  --mix room      the default: a realistic room with an authority, under long partitions, reloads, restarts and restores. Membership is by invitation',
+      '                  if there are Byzantine nodes, and open otherwise. By default the seed picks 4 to 7 nodes, of which 0 or 1 is Byzantine',
       '  --mix fixed     a fixed validator set under short faults of every kind; implied by older --rules, --plots, --by-space, --breaks, --leaks and most mutants',
-      '  --shrink        make each failing run smaller and keep it as a file',
+      '  --shrink        minimise each failing run and save it to a file',
       '  --export FILE   write the event log of a single run (JSON lines)',
-      '  --replay FILE   run a kept run again; a whole event log is compared line by line',
-      '  --as-written ID a rule of the first designs as it was written, and beside it the sound one (docs/ASWRITTEN.md); with --family, on that family with its other rules in',
-      '                  force where the rule is the core’s; with --seed-start, on another seed than the stored one',
-      '  --explore N     two heights of four nodes in every order of events that deviates N times from a fair one',
-      '  --lab LINK      the run that a link to the lab holds, block by block, and its history in four words',
-      '  --society       agents of mixed personalities that live together: --agents 30 --heights 2000, with --seed-start; what became of them, and whether the chain minded',
-      '  --real-vrf      the random function of RFC 9381 instead of its model: slower, the very bytes of a live network',
-      '  --plots         the founders have registered their space before the first block (spacetime)',
-      '  --by-space      the same, and a vote weighs what its owner has proved lately, in any family',
-      '  --breaks        no faults but people who come and go, and anchors; --leaks: in a room that leaks instead. With --byzantine 0',
-      '  --visitors HABIT,HABIT   a server that stays, and people who come and go as these habits have it; says how long the room was without a final block:',
+      '  --replay FILE   replay a saved run; if the file contains an event log, compare it line by line',
+      '  --as-written ID compare a flawed rule from an original design with the sound rule (docs/ASWRITTEN.md). For a core rule, --family runs it in that',
+      '                  family with all other rules in force. --seed-start overrides the stored seed',
+      '  --explore N     model-check two heights of four nodes, in every schedule with up to N deviations from a fair one',
+      '  --lab LINK      replay the run in a lab link block by block, and print the four-word digest of its history',
+      '  --society       simulate agents with mixed personalities (--agents 30 --heights 2000 --seed-start 1) and report on them and on the health of the chain',
+      '  --real-vrf      use the RFC 9381 VRF instead of its model; slower, but produces the same bytes as a live network',
+      '  --plots         register the plots of the founders before the first block (spacetime)',
+      '  --by-space      like --plots, and weight each vote by recently proved space, in any family',
+      '  --breaks        inject only group absences and forced checkpoints; --leaks uses an inactivity leak instead of checkpoints. Use with --byzantine 0',
+      '  --visitors HABIT,HABIT   simulate a permanent server and visitors who join and leave, and report how long finality stalled. Habits:',
       ...habitLines().map(line => `                ${line}`),
-      '  --attack KIND   a calm room in which only the liars do something, of this kind of `liars` below, with what it needs: space, a network that falls apart;',
-      '                  with --leaks in a room that leaks',
-      '  --trust-own     do not verify what is signed in this process: the same history, sooner',
-      '  --json          one JSON object per seed and nothing else, for scripts/longRun.ts',
-      '  --verbose       one line per seed, and the faults and the nodes of a failing one',
+      '  --attack KIND   run one Byzantine behaviour (see `liars` below) in an otherwise fault-free room, with any plots or partitions that it needs;',
+      '                  add --leaks for a room with an inactivity leak',
+      '  --trust-own     skip verifying signatures made in this process; faster, with the same history',
+      '  --json          print only one JSON object per seed, for the long-run script',
+      '  --verbose       print one line per seed, plus the faults and node states of each failing seed',
       `families: ${FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')}`,
       `mutants: ${[...MUTANTS, ...RECOVERY_MUTANTS].map(({ name }) => name).join(', ')}`,
       `liars: ${LIAR_KINDS.join(', ')}`,
-      'rules as written (families; stored seed):',
+      'flawed rules (families; stored seed):',
       ...AS_WRITTEN.map(entry => `  ${entry.id} (${stagesOf(entry).join(', ')}; ${entry.storedSeed})`)
     ].join('\n')
   )
@@ -166,7 +166,7 @@ function say({ scenario, plan }: Run, { simulation, failures }: Attempt): void {
   if (!values.verbose) return
   const { deliveries, distinctMessages, signaturesVerified } = simulation.work
   console.log(
-    `seed ${scenario.seed}: final ${finalHeight}, ${messages} messages (${deliveries} delivered, ${distinctMessages} different, ${signaturesVerified} signatures verified), log ${logHash}`
+    `seed ${scenario.seed}: final ${finalHeight}, ${messages} messages (${deliveries} delivered, ${distinctMessages} distinct, ${signaturesVerified} signatures verified), log ${logHash}`
   )
   if (failures.length === 0) return
   for (const fault of plan) console.log(`  ${describeFault(fault)}`)
@@ -239,30 +239,30 @@ function shrinkTo(run: Run, path: string): void {
  * @returns exit code 0 if only the flawed rule fails
  */
 function compareRules(id: string): number {
-  const entry = AS_WRITTEN.find(each => each.id === id) ?? stop(`There is no rule "${id}"; known: ${AS_WRITTEN.map(each => each.id).join(', ')}.`)
+  const entry = AS_WRITTEN.find(each => each.id === id) ?? stop(`Unknown flawed rule "${id}". Choose one of: ${AS_WRITTEN.map(each => each.id).join(', ')}.`)
   const stages = stagesOf(entry)
   if (values.family !== undefined && !stages.includes(values.family))
-    stop(`The rule "${id}" does not concern ${values.family}; it runs on ${stages.join(', ')}.`)
+    stop(`The rule "${id}" does not apply to the family ${values.family}. Choose one of: ${stages.join(', ')}.`)
   // A rule that belongs to one family is tested on a minimal family that contains only that rule.
   const stored = values.family === undefined ? undefined : entry.shipped[values.family]
   const stage = { ...platform, ...(stored === undefined ? {} : { family: values.family }) }
   const seed = values['seed-start'] === undefined ? (stored ?? entry.storedSeed) : integer('seed-start', 0)
   const written = entry.run(false, seed, stage)
   const sound = entry.run(true, seed, stage)
-  console.log(`as written: ${entry.seedRule}`)
+  console.log(`flawed:     ${entry.seedRule}`)
   console.log(`sound:      ${entry.soundRule}`)
-  console.log(`seed ${seed} on ${stored === undefined ? 'the lab’s plain family' : values.family}`)
+  console.log(`seed ${seed} on ${stored === undefined ? 'the lab’s minimal family' : values.family}`)
   for (const figure of comparisonOf(entry, written, sound)) {
     console.log(`  ${figure.label}`)
     console.log(`    expected ${figure.expected === '' ? '—' : figure.expected}, measured ${figure.written}, with the sound rule ${figure.sound}`)
   }
-  console.log(`the failure is ${written.failed ? 'there' : 'not there'}, and with the sound rule ${sound.failed ? 'there, too' : 'gone'}`)
+  console.log(`the flawed rule ${written.failed ? 'fails' : 'passes'}, and the sound rule ${sound.failed ? 'fails' : 'passes'}`)
   if (written.violation !== null) console.log(`first violation: ${written.violation}`)
   return written.failed && !sound.failed ? 0 : 1
 }
 
 function exploreCase(deviations: number): number {
-  const report = explore(twoHeights(Number.isInteger(deviations) && deviations >= 0 ? deviations : stop('--explore must be a whole number.')))
+  const report = explore(twoHeights(Number.isInteger(deviations) && deviations >= 0 ? deviations : stop(`--explore must be a whole number, got "${values.explore}".`)))
   for (const line of linesOf(report, elapsedMs() / 1000)) console.log(line)
   return report.violation === null ? 0 : 1
 }
@@ -301,15 +301,15 @@ if (values.lab !== undefined) {
 // -------------------------------------------------------------------------------------------- runs
 
 function lieNamed(name: string): LiarKind {
-  return LIAR_KINDS.find(known => known === name) ?? stop(`There is no liar "${name}"; known: ${LIAR_KINDS.join(', ')}.`)
+  return LIAR_KINDS.find(known => known === name) ?? stop(`Unknown Byzantine behaviour "${name}". Choose one of: ${LIAR_KINDS.join(', ')}.`)
 }
 
 const lie = values.attack === undefined ? null : lieNamed(values.attack)
 /** All families run sequentially in one process, because the first seed in a process is slow. */
 const families = (values.family ?? (lie === null ? 'midnight' : stageOf(lie))).split(',').map(name => {
-  const family = familyModule(name) ?? stop(`There is no family "${name}"; known: ${FAMILIES.map(each => each.name).join(', ')}.`)
+  const family = familyModule(name) ?? stop(`Unknown family "${name}". Choose one of: ${FAMILIES.map(each => each.name).join(', ')}.`)
   const mode = values.mode === undefined ? 0 : family.modes.indexOf(values.mode)
-  if (mode < 0) stop(`${family.name} has no mode "${values.mode}"; known: ${family.modes.join(', ')}.`)
+  if (mode < 0) stop(`The family ${family.name} has no mode "${values.mode}". Choose one of: ${family.modes.join(', ')}.`)
   return { name: family.name, mode }
 })
 const nodes = values.nodes === undefined ? 4 : integer('nodes', 1)
@@ -321,7 +321,7 @@ const habits =
     ? null
     : values.visitors
         .split(',')
-        .map(name => HABIT_NAMES.find(known => known === name) ?? stop(`There is no habit "${name}"; known: ${HABIT_NAMES.join(', ')}.`))
+        .map(name => HABIT_NAMES.find(known => known === name) ?? stop(`Unknown visitor habit "${name}". Choose one of: ${HABIT_NAMES.join(', ')}.`))
 const byzantine = values.byzantine === undefined ? (habits === null ? 1 : 0) : integer('byzantine', 0)
 if (habits === null && byzantine >= nodes) stop('--byzantine must be smaller than --nodes.')
 const seeds = integer('seeds', 1)
@@ -329,11 +329,11 @@ const first = integer('seed-start', 0)
 const minutes = integer('minutes', 2)
 const interval = values.interval === undefined ? null : integer('interval', 1)
 const rules = values.rules === undefined ? RULES_VERSION : Number(values.rules)
-if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) stop(`--rules must be ${STATE_VERSION} … ${RULES_VERSION}.`)
+if (!Number.isInteger(rules) || rules < STATE_VERSION || rules > RULES_VERSION) stop(`--rules must be a whole number from ${STATE_VERSION} to ${RULES_VERSION}, got "${values.rules}".`)
 const mutant =
   values.mutant === undefined
     ? null
-    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? stop(`There is no mutant "${values.mutant}".`))
+    : ([...MUTANTS, ...RECOVERY_MUTANTS].find(({ name }) => name === values.mutant) ?? stop(`Unknown mutant "${values.mutant}". Use --help to list the mutants.`))
 const liars = values.liars === undefined ? STANDARD.liars : values.liars.split(',').map(lieNamed)
 /**
  * These runs report availability statistics. They continue after an overlong pause, to show whether
@@ -345,15 +345,15 @@ if (
   (mutant !== null || interval !== null || values.breaks || values.plots || values['by-space'] || (habits !== null && (values.leaks || lie !== null)))
 )
   stop(
-    '--visitors goes with --family, --mode, --byzantine, --liars, --minutes and the seeds; --attack with the same without --liars, and with --nodes and --leaks.'
+    '--visitors can only be combined with --family, --mode, --byzantine, --liars, --minutes and the seed options. --attack accepts the same options except --liars, plus --nodes and --leaks.'
   )
 const needsFixedMix =
   rules !== RULES_VERSION || values.plots || values['by-space'] || values.breaks || values.leaks || (mutant !== null && MUTANTS.includes(mutant))
 const mix = values.mix ?? (needsFixedMix ? 'fixed' : 'room')
 if (mix !== 'room' && mix !== 'fixed') stop(`--mix must be room or fixed, got "${mix}".`)
-if (mix === 'room' && needsFixedMix) stop('Older --rules, --plots, --by-space, --breaks, --leaks and mutants of other rules than recovery need --mix fixed.')
+if (mix === 'room' && needsFixedMix) stop('--mix fixed is required for older --rules, --plots, --by-space, --breaks, --leaks and all mutants except recovery mutants.')
 const maxMs = values['max-seconds'] === undefined ? Infinity : Number(values['max-seconds']) * 1000
-if (values.export !== undefined && seeds * families.length > 1) stop('--export writes the log of one run: add --seeds 1.')
+if (values.export !== undefined && seeds * families.length > 1) stop('--export writes the log of a single run. Use --seeds 1 and one family.')
 
 let violations = 0
 let stalls = 0
@@ -445,7 +445,7 @@ if (isRoom) for (const line of linesOfRooms(rooms)) console.log(line)
 const seconds = elapsedMs() / 1000
 const virtualHours = virtualMsRun / 3_600_000
 const bySeed = (name: 'nodes' | 'byzantine'): boolean => mix === 'room' && !isRoom && values[name] === undefined
-if (outOfBound > 0) console.log(`${outOfBound} runs ended early because the liars came to hold a third of a validator set`)
+if (outOfBound > 0) console.log(`${outOfBound} runs ended early because Byzantine nodes reached a third of a validator set`)
 console.log(`${heights} heights final, ${messages} messages, ${((virtualHours * 3600) / seconds) | 0}x real time`)
 console.log(
   `${families.map(({ name }) => name).join(', ')}${values.mode === undefined ? '' : ` ${values.mode}`} ${habits === null ? `n=${bySeed('nodes') ? '4-7' : nodes}` : habits.join(',')} f=${bySeed('byzantine') && values.liars === undefined ? '0-1' : byzantine}${mutant === null ? '' : ` mutant ${mutant.name}`}: ${ran} seeds, ${virtualHours.toFixed(1)} virtual hours, ${seconds.toFixed(1)} s wall, ${violations} violations, ${stalls} stalls`

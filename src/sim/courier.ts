@@ -142,7 +142,7 @@ export class Courier {
     if (node.liar !== null) return this.sayAll(node, node.liar.say(topic, bytes))
     const message = this.pool.of(topic, bytes, this.#readable<GossipName>(said))
     const { decoded } = message.reading
-    assert(decoded.ok, 'an honest node says what can be read')
+    assert(decoded.ok, 'a message from an honest node must be decodable')
     this.host.said(node, decoded.value)
     const { nodes, now } = this.host
     const gossip = { kind: 'gossip', from: node.index, message } as const
@@ -356,7 +356,7 @@ export class Courier {
       this.countRefusal(`reply-${message.code}`)
       return void this.host.input(node, { type: 'reply', id, from: peer, result: fail('bad-reply', message.code) }, answer.size)
     }
-    assert(message.kind === replyTo(asked), 'the reply is of the kind that was asked for')
+    assert(message.kind === replyTo(asked), 'the kind of a reply must match its request')
     this.host.input(node, { type: 'reply', id, from: peer, result: ok(message) }, answer.size)
   }
 }

@@ -216,7 +216,7 @@ class SeatGraph {
       for (const further of state.next.keys()) {
         const known = this.#replay(state, [further]).digest()
         const other = this.#replay(before, [code, further]).digest()
-        assert(known === other, 'seats with one digest behave alike')
+        assert(known === other, 'replicas with the same digest must behave identically')
         compared++
       }
     }
@@ -515,7 +515,7 @@ class Explorer {
     for (let place = at; this.#rooms.from(place) !== -1; place = this.#rooms.from(place)) {
       const choice = this.#rooms.choice(place)
       if (choice.code !== TOGGLE_CUT) steps.push(this.#tell(choice))
-      else steps.push(`seat ${choice.seat} ${(this.#rooms.cut(place) >> choice.seat) & 1 ? 'is cut off' : 'is connected again'}`)
+      else steps.push(`replica ${choice.seat} ${(this.#rooms.cut(place) >> choice.seat) & 1 ? 'is disconnected' : 'is reconnected'}`)
     }
     return steps.reverse()
   }
@@ -539,7 +539,7 @@ class Explorer {
           if (finals[height] !== other.finals[height])
             return {
               invariant: 'S1',
-              detail: `height ${height}: block ${finals[height]} is final at seat ${number}, block ${other.finals[height]} at seat ${other.number}`
+              detail: `height ${height}: replica ${number} finalised block ${finals[height]}, but replica ${other.number} finalised block ${other.finals[height]}`
             }
         }
       }
@@ -620,8 +620,8 @@ class Explorer {
       const choice = path.length > MAX_FAIR_STEPS ? null : this.#fairChoice(at, this.options.heights + MAX_FAIR_HEIGHTS, Infinity, 0)
       if (choice === null) {
         const story = this.#tellFair(taken.slice(0, MAX_TOLD_STEPS))
-        if (taken.length > story.length) story.push(`fair: and so on, ${taken.length - story.length} steps`)
-        return { problem: { invariant: 'L1', detail: `a fair network makes nothing final at ${height(at)}` }, story }
+        if (taken.length > story.length) story.push(`fair: ${taken.length - story.length} more steps omitted`)
+        return { problem: { invariant: 'L1', detail: `no block is finalised at height ${height(at)} on a fair network` }, story }
       }
       const after = this.#follow(at, choice)
       taken.push(choice)
@@ -664,16 +664,16 @@ class Explorer {
     const step = stepOf(code)
     switch (step.do) {
       case 'block':
-        return `seat ${seat} gets ${this.#table.describe(step.block)}`
+        return `replica ${seat} receives ${this.#table.describe(step.block)}`
       case 'votes': {
         const voters = Array.from({ length: SEATS }, (_, i) => i).filter(i => (step.who >> i) & 1)
-        const names = voters.map(voter => (voter === LIAR ? 'the liar' : `seat ${voter}`))
-        return `seat ${seat} gets votes to ${step.kind === VOTE_FINALISE ? 'finalise' : 'notarise'} block ${step.block} by ${names.join(', ')}`
+        const names = voters.map(voter => (voter === LIAR ? 'the Byzantine replica' : `replica ${voter}`))
+        return `replica ${seat} receives votes to ${step.kind === VOTE_FINALISE ? 'finalise' : 'notarise'} block ${step.block} from ${names.join(', ')}`
       }
       case 'timer':
-        return `seat ${seat}: the next timer fires`
+        return `replica ${seat}: the next timer fires`
       case 'crash':
-        return `seat ${seat} crashes and comes back`
+        return `replica ${seat} crashes and restarts`
     }
   }
 }
@@ -699,12 +699,12 @@ export function linesOf({ violation, ...report }: ExploreReport, seconds: number
   const steps = violation === null ? [] : [`${violation.invariant}: ${violation.detail}`, ...violation.schedule.map((step, i) => `  ${i + 1}. ${step}`)]
   return [
     ...steps,
-    `${states} states (${seatStates} of single seats), ${transitions} transitions, ${schedules.toExponential(1)} schedules of up to ${depth} steps`,
-    `${progressChecked} fair continuations, ${audited} answers of merged histories compared, ${seconds.toFixed(1)} s`,
+    `${states} states (${seatStates} replica states), ${transitions} transitions, ${schedules.toExponential(1)} schedules of up to ${depth} steps`,
+    `${progressChecked} liveness checks, ${audited} steps of merged histories audited, ${seconds.toFixed(1)} s`,
     violation === null
       ? exhausted
-        ? 'everything within the bounds was tried, no violation'
-        : 'not everything within the bounds was tried, no violation so far'
+        ? 'the search is complete within the bounds, no violation'
+        : 'the search is incomplete, no violation so far'
       : 'violated'
   ]
 }

@@ -70,25 +70,25 @@ const tasteOf = (seat: number, proposer: number): number => ((seat === 0 && prop
 export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
   {
     name: 'finalise-always',
-    breaks: 'R5: finalise although another block was notarised',
+    breaks: 'R5: a validator votes to finalise although it has notarised another block',
     finds: 'S5',
     options: { ...ONE_HEIGHT, progress: 'none', rules: { rounds: roundsOf('finalise-always'), blind: true } }
   },
   {
     name: 'finalise-always, to the end',
-    breaks: 'the same: until two blocks of one height are final',
+    breaks: 'R5: as finalise-always, continued until two blocks of one height are final',
     finds: 'S1',
     options: { ...twoHeights(4), progress: 'none', onlyForks: true, rules: { rounds: roundsOf('finalise-always'), blind: true } }
   },
   {
     name: 'half-is-enough',
-    breaks: 'R4: a quorum of two out of four',
+    breaks: 'R4: two of four votes count as a quorum',
     finds: 'S3',
     options: { ...ONE_HEIGHT, progress: 'none', quorum: QUORUM - 1, rules: { rounds: HalfIsEnough } }
   },
   {
     name: 'no-disqualification',
-    breaks: 'R3: two blocks of one proposer keep blocking the ranks behind it',
+    breaks: 'R3: an equivocating proposer keeps blocking the ranks behind it',
     finds: 'L1',
     options: { ...ONE_HEIGHT, rules: { rounds: roundsOf('no-disqualification') } }
   },
@@ -98,10 +98,10 @@ export const EXPLORE_MUTANTS: readonly ExploreMutant[] = [
     finds: 'L1',
     options: { ...ONE_HEIGHT, rules: { rounds: roundsOf('taste-in-comparison'), taste: tasteOf } }
   },
-  { name: 'votes-forgotten', breaks: 'R6: promises are lost in a crash', finds: 'S5', options: { ...ONE_CRASH, progress: 'none', rules: { forgetful: true } } },
+  { name: 'votes-forgotten', breaks: 'R6: vote records are lost in a crash', finds: 'S5', options: { ...ONE_CRASH, progress: 'none', rules: { forgetful: true } } },
   {
     name: 'certificates-forgotten',
-    breaks: 'R6: the promise to finalise outlives a crash, the certificate that it rests on does not',
+    breaks: 'R6: a finalise vote survives a crash, but the certificate that justifies it does not',
     finds: 'L1',
     options: { ...ONE_CRASH, rules: { losesCertificates: true } }
   }

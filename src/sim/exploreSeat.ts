@@ -100,7 +100,7 @@ export class Table {
    */
   #network(): { rules: ChainRules; state: WorldState } {
     const module = familyModule('midnight')
-    assert(module !== null, 'midnight is known')
+    assert(module !== null, 'the midnight family must be registered')
     const config = { ...module.defaultConfig(module.modes.indexOf('leader')), blockIntervalMs: INTERVAL_MS, slotMs: SLOT_MS }
     const founders = this.signers.map(({ publicKey }, i) => ({ publicKey, name: `Seat ${i}` }))
     for (let salt = 0; salt < MAX_SALTS; salt++) {
@@ -130,7 +130,7 @@ export class Table {
       const first = this.#build(rules, rootEntry(rules.networkId, genesisHeader(genesis.time, state), state), LIAR, START_MS, [])
       if (line(first.state!)[0] === LIAR) return { rules, state }
     }
-    throw new Error('assertion failed: one salt of ninety-six gives that line')
+    throw new Error(`assertion failed: none of ${MAX_SALTS} genesis salts gives the required proposer ranking`)
   }
 
   #build(rules: ChainRules, parent: BlockEntry, author: number, now: number, transactions: Transaction[], turn?: Turn): BlockEntry {
@@ -139,7 +139,7 @@ export class Table {
     const family = rules.familyOf(state)
     const anchor = state.timestamp + INTERVAL_MS
     const place = turn ?? family.turnOf(state, signer.publicKey, { start: anchor, anchor, slotMs: SLOT_MS })
-    assert(place !== null, 'every seat has a turn')
+    assert(place !== null, 'every replica must have a turn')
     const built = buildBlock(rules, state, parent.hashBytes, signer, place, family.timestamp(state, place, now), transactions)
     const hash = blockHash(rules.networkId, built.header)
     return rootEntry(hash, built.header, built.state, NO_SIGNATURE, built.transactions)
@@ -156,7 +156,7 @@ export class Table {
 
   idOf(hash: string): number {
     const id = this.#ids.get(hash)
-    assert(id !== undefined, 'every block of an exploration is on the table')
+    assert(id !== undefined, 'every block in the search must be registered in the model context')
     return id
   }
 
@@ -186,7 +186,7 @@ export class Table {
       const heartbeat = signTransaction(this.rules.networkId, { kind: TX_HEARTBEAT, sender: signer.publicKey, nonce, fee: 1n, payload }, signer)
       const now = entry.state!.timestamp + INTERVAL_MS
       twins = [[], [heartbeat]].map(transactions => this.#keep(this.#build(this.rules, entry, LIAR, now, transactions)))
-      assert(twins[0] !== twins[1], 'twins differ')
+      assert(twins[0] !== twins[1], 'the two equivocating blocks must differ')
       this.#liarBlocks.set(parent, twins)
     }
     return twins
@@ -211,7 +211,7 @@ export class Table {
     const author = this.seatOf(header.proposer)
     const twins = this.blocks.filter(other => other.parent === parent && other.height === height && equalBytes(other.header.proposer, header.proposer))
     const which = twins.length < 2 ? '' : ` #${twins.indexOf(this.blocks[block]!) + 1}`
-    return `block ${block} (height ${height}, rank ${header.rank}, by ${author === LIAR ? 'the liar' : `seat ${author}`}${which}, on ${this.idOf(parent)})`
+    return `block ${block} (height ${height}, rank ${header.rank}, by ${author === LIAR ? 'the Byzantine replica' : `replica ${author}`}${which}, parent ${this.idOf(parent)})`
   }
 }
 
@@ -384,7 +384,7 @@ export class Seat {
       const { table } = this
       this.problem = {
         invariant: 'S5',
-        detail: `seat ${this.number} signed ${row.kind} for block ${table.idOf(row.hash)} after ${clash.kind} for block ${table.idOf(clash.hash)}`
+        detail: `replica ${this.number} signed ${row.kind} for block ${table.idOf(row.hash)} after ${clash.kind} for block ${table.idOf(clash.hash)}`
       }
     }
     if (!this.signed.some(old => old.kind === row.kind && old.hash === row.hash)) this.signed.push(row)
@@ -393,10 +393,10 @@ export class Seat {
   #finalised(finals: readonly BlockEntry[], certificate: Certificate | null): void {
     const voters = new Set(certificate?.signatures.map(({ voter }) => this.table.seatOf(voter)))
     if (certificate === null || voters.has(-1) || voters.size < QUORUM || voters.size !== certificate.signatures.length)
-      this.problem ??= { invariant: 'S3', detail: `seat ${this.number} made a block final with ${voters.size} votes` }
+      this.problem ??= { invariant: 'S3', detail: `replica ${this.number} finalised a block without a valid quorum (${voters.size} distinct voters)` }
     for (const entry of finals) {
       if (entry.height !== this.finals.length || this.table.idOf(entry.parent) !== this.finals.at(-1))
-        this.problem ??= { invariant: 'S2', detail: `seat ${this.number} made block ${this.table.idOf(entry.hash)} final, not on its final chain` }
+        this.problem ??= { invariant: 'S2', detail: `replica ${this.number} finalised block ${this.table.idOf(entry.hash)}, which does not extend its final chain` }
       this.finals.push(this.table.idOf(entry.hash))
     }
     this.#proof = certificate

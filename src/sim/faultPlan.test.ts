@@ -68,20 +68,20 @@ describe('planFaults', () => {
 
 describe('checkPlan', () => {
   it.each<[string, unknown]>([
-    ['a list', {}],
-    ['an object', [1]],
-    ['no fault', [{ kind: 'flood', at: 0, until: 1 }]],
-    ['whole milliseconds', [{ kind: 'freeze', node: 0, at: 2, until: 1 }]],
-    ['hits a node', [{ kind: 'freeze', node: 4, at: 0, until: 1 }]],
-    ['known lie', [{ kind: 'liar', node: 1, lie: 'exaggerate', at: 0 }]],
-    ['from some time on', [{ kind: 'liar', node: 1, lie: 'silent' }]],
-    ['chance in 1000', [{ kind: 'loss', milli: -1, at: 0, until: 1 }]],
-    ['time in ms', [{ kind: 'delay', milli: 1, at: 0, until: 1 }]],
-    ['one side', [{ kind: 'partition', left: [9], oneWay: true, at: 0, until: 1 }]],
-    ['from and to', [{ kind: 'clog', from: 0, to: 'all', at: 0, until: 1 }]],
-    ['kept, torn, lost', [{ kind: 'crash', node: 0, writes: 'half', at: 0, until: 1 }]],
-    ['backup', [{ kind: 'wipe', node: 0, at: 0, until: 1 }]],
-    ['rate', [{ kind: 'clock', node: 0, rateMilli: 1000, at: 0, until: 1 }]]
+    ['a plan that is not a list', {}],
+    ['an event that is not an object', [1]],
+    ['an unknown fault kind', [{ kind: 'flood', at: 0, until: 1 }]],
+    ['an event that ends before it starts', [{ kind: 'freeze', node: 0, at: 2, until: 1 }]],
+    ['a node index that is out of range', [{ kind: 'freeze', node: 4, at: 0, until: 1 }]],
+    ['an unknown Byzantine behaviour', [{ kind: 'liar', node: 1, lie: 'exaggerate', at: 0 }]],
+    ['a Byzantine node without a start time', [{ kind: 'liar', node: 1, lie: 'silent' }]],
+    ['a negative probability', [{ kind: 'loss', milli: -1, at: 0, until: 1 }]],
+    ['a delay without a duration', [{ kind: 'delay', milli: 1, at: 0, until: 1 }]],
+    ['a partition with an unknown node', [{ kind: 'partition', left: [9], oneWay: true, at: 0, until: 1 }]],
+    ['a clog with an invalid endpoint', [{ kind: 'clog', from: 0, to: 'all', at: 0, until: 1 }]],
+    ['a crash with an unknown write mode', [{ kind: 'crash', node: 0, writes: 'half', at: 0, until: 1 }]],
+    ['a wipe without a backup flag', [{ kind: 'wipe', node: 0, at: 0, until: 1 }]],
+    ['a clock drift that is out of range', [{ kind: 'clock', node: 0, rateMilli: 1000, at: 0, until: 1 }]]
   ])('rejects %s', (_, plan) => {
     expect(() => checkPlan(plan, 4)).toThrow(/fault/)
   })

@@ -257,54 +257,54 @@ export function describeFault(fault: Fault): string {
  * @returns the reason why it is invalid, or null
  */
 function wrong(value: unknown, nodes: number): string | null {
-  if (typeof value !== 'object' || value === null) return 'an event is an object'
+  if (typeof value !== 'object' || value === null) return 'the event must be an object'
   const fault = value as Record<string, unknown>
   const isNode = (node: unknown): boolean => Number.isInteger(node) && (node as number) >= 0 && (node as number) < nodes
   const isWhole = (number: unknown): boolean => Number.isSafeInteger(number) && (number as number) >= 0
-  if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind)) return `there is no fault "${String(fault.kind)}"`
+  if (![...FAULT_KINDS, ...OTHER_KINDS].some(kind => kind === fault.kind)) return `unknown fault kind "${String(fault.kind)}"`
   if (fault.kind === 'liar')
-    return isNode(fault.node) && LIAR_KINDS.some(kind => kind === fault.lie) && isWhole(fault.at) ? null : 'a liar is a node with a known lie from some time on'
-  if (fault.kind === 'anchor') return isWhole(fault.at) ? null : 'an anchor is set at a time'
-  if (fault.kind === 'goodbye') return isNode(fault.node) && isWhole(fault.at) ? null : 'a node says goodbye at a time'
-  if (!isWhole(fault.at) || !isWhole(fault.until) || (fault.until as number) < (fault.at as number)) return 'an event spans whole milliseconds, at ≤ until'
+    return isNode(fault.node) && LIAR_KINDS.some(kind => kind === fault.lie) && isWhole(fault.at) ? null : 'a "liar" event needs a valid "node", a known behaviour in "lie" and a time "at"'
+  if (fault.kind === 'anchor') return isWhole(fault.at) ? null : 'an "anchor" event needs a time "at" in whole milliseconds'
+  if (fault.kind === 'goodbye') return isNode(fault.node) && isWhole(fault.at) ? null : 'a "goodbye" event needs a valid "node" and a time "at"'
+  if (!isWhole(fault.at) || !isWhole(fault.until) || (fault.until as number) < (fault.at as number)) return '"at" and "until" must be whole milliseconds, with at ≤ until'
   switch (fault.kind) {
     case 'loss':
     case 'duplicate':
-      return isWhole(fault.milli) ? null : `${fault.kind} has a chance in 1000`
+      return isWhole(fault.milli) ? null : `a "${fault.kind}" event needs "milli", a whole number of parts per thousand`
     case 'delay':
     case 'reorder':
-      return isWhole(fault.milli) && isWhole(fault.ms) ? null : `${fault.kind} has a chance in 1000 and a time in ms`
+      return isWhole(fault.milli) && isWhole(fault.ms) ? null : `a "${fault.kind}" event needs whole numbers for "milli" (parts per thousand) and "ms"`
     case 'partition':
       return [fault.left, fault.both ?? []].every(side => Array.isArray(side) && side.every(isNode)) && typeof fault.oneWay === 'boolean'
         ? null
-        : 'a partition names the nodes on one side, and whether it is one way'
+        : 'a "partition" event needs valid nodes in "left" and in the optional "both", and a boolean "oneWay"'
     case 'clog':
-      return [fault.from, fault.to].every(node => node === null || isNode(node)) ? null : 'a clog is from and to a node or null'
+      return [fault.from, fault.to].every(node => node === null || isNode(node)) ? null : 'a "clog" event needs "from" and "to", each a valid node or null'
     case 'crash':
     case 'visit':
       return isNode(fault.node) && WRITES.some(writes => writes === fault.writes)
         ? null
-        : `a ${fault.kind} is about a node and leaves its writes ${WRITES.join(', ')}`
+        : `a "${fault.kind}" event needs a valid "node" and "writes" (one of ${WRITES.join(', ')})`
     case 'wipe':
-      return isNode(fault.node) && typeof fault.backup === 'boolean' ? null : 'a wipe hits a node, with a backup or without'
+      return isNode(fault.node) && typeof fault.backup === 'boolean' ? null : 'a "wipe" event needs a valid "node" and a boolean "backup"'
     case 'break':
-      return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes) ? null : 'a break names those who leave'
+      return Array.isArray(fault.nodes) && fault.nodes.every(isNode) && WRITES.some(writes => writes === fault.writes) ? null : 'a "break" event needs a list of valid "nodes" and "writes" (kept, torn or lost)'
     case 'interrupt':
       return (fault.on === 'call' || fault.on === 'checkpoint') &&
         isWhole(fault.afterMs) &&
         isWhole(fault.downMs) &&
         WRITES.some(writes => writes === fault.writes)
         ? null
-        : 'an interrupt needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
+        : 'an "interrupt" event needs "on" (call or checkpoint), "afterMs", "downMs" and "writes"'
     case 'slow':
-      return isNode(fault.node) && isWhole(fault.ms) ? null : 'a slow node has a time in ms'
+      return isNode(fault.node) && isWhole(fault.ms) ? null : 'a "slow" event needs a valid "node" and a whole number "ms"'
     case 'freeze':
     case 'sleep':
-      return isNode(fault.node) ? null : `a ${fault.kind} hits a node`
+      return isNode(fault.node) ? null : `a "${fault.kind}" event needs a valid "node"`
     default:
       return isNode(fault.node) && Number.isInteger(fault.rateMilli) && Math.abs(fault.rateMilli as number) < 1000
         ? null
-        : 'a clock of a node has a rate above −1000 and below 1000'
+        : 'a "clock" event needs a valid "node" and an integer "rateMilli" from -999 to 999'
   }
 }
 
@@ -313,7 +313,7 @@ function wrong(value: unknown, nodes: number): string | null {
  * @throws Error with a user-facing message if it is not a valid plan for `nodes` nodes
  */
 export function checkPlan(value: unknown, nodes: number): FaultPlan {
-  if (!Array.isArray(value)) throw new Error('A fault plan is a list of events.')
+  if (!Array.isArray(value)) throw new Error('The fault plan must be a list of events.')
   value.forEach((fault, i) => {
     const reason = wrong(fault, nodes)
     if (reason !== null) throw new Error(`Event ${i + 1} of the fault plan: ${reason}.`)

@@ -11,19 +11,19 @@ import { broken } from './testing/runs'
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
 const FOUND = [
-  ['L2: a transfer behind four void transactions', 'vision', 20736],
-  ['L1: a healed network and its tentative chain', 'vision', 21445],
-  ['S3: votes that a liar was the first to put together', 'vision', 20364],
-  ['S3: the same, later in the run', 'vision', 20857],
-  ['L2: a transfer with a used nonce, which is none', 'midnight', 20128],
-  ['S3: an authority on an old copy of its disk, cut off from the others, anchors what they have left behind', 'midnight', 70002, 7],
-  ['L1: the same among the others, who all wait for the one that decides', 'midnight', 72020, 7],
-  ['S1: an authority that has lost its disk anchors a height anew, while the one who holds its first anchor is cut off', 'chaos', 74009, 7],
-  ['L1: it waits for them for ever, and meanwhile the promises to rest that it needs run out', 'vision', 75116, 7],
-  ['L2: transactions that a busy agent never handed on, where blocks take 10 s', 'midnight', 20026, null, 10_000],
-  ['L2: the same', 'spacetime', 20025, null, 10_000],
-  ['S1: an authority that has voted further up before a restart anchors alone, where a larger set goes on without it', 'vision', 20128],
-  ['a forgotten anchor, whose block votes have made final since, is no anchor', 'vision', 20050]
+  ['L2: a transfer is stuck behind four invalidated transactions', 'vision', 20736],
+  ['L1: the tentative chain is not finalised after the network heals', 'vision', 21445],
+  ['S3: a Byzantine node is the first to assemble a certificate', 'vision', 20364],
+  ['S3: a Byzantine node is the first to assemble a certificate, late in the run', 'vision', 20857],
+  ['L2: a transfer with an already used nonce is expected to become final', 'midnight', 20128],
+  ['S3: a partitioned authority restored from an old backup checkpoints a block that the other nodes have passed', 'midnight', 70002, 7],
+  ['L1: after a checkpoint by a restored authority, the other nodes all wait for the one deciding node', 'midnight', 72020, 7],
+  ['S1: an authority that lost its storage checkpoints a height again while the holder of its first checkpoint is partitioned', 'chaos', 74009, 7],
+  ['L1: the authority waits indefinitely for missing nodes while the abstentions that it needs expire', 'vision', 75116, 7],
+  ['L2: a busy agent never forwards its transactions when blocks take 10 s', 'midnight', 20026, null, 10_000],
+  ['L2: a busy agent never forwards its transactions when blocks take 10 s', 'spacetime', 20025, null, 10_000],
+  ['S1: an authority that voted at greater heights before a restart checkpoints alone while a larger set continues', 'vision', 20128],
+  ['a forgotten checkpoint is treated as valid after votes have finalised its block', 'vision', 20050]
 ] as const
 
 it.each(FOUND)('avoids the bug "%s" (%s, seed %i)', (_, family, seed, rules = null, blockIntervalMs = 2000) => {

@@ -61,8 +61,8 @@ interface Target {
  * Checks that a decoded value re-encodes to the same bytes, or that a failure has an error code.
  */
 function judged(bytes: Uint8Array, result: { ok: true; again: Uint8Array } | { ok: false; code: string }): string | null {
-  if (!result.ok) return result.code === '' ? 'a failure without a code' : null
-  return equalBytes(result.again, bytes) ? null : 'two spellings of one value'
+  if (!result.ok) return result.code === '' ? 'a failure has no error code' : null
+  return equalBytes(result.again, bytes) ? null : 'a non-canonical encoding was accepted'
 }
 
 function ofSchema<T>(name: string, schema: Schema<T>, valid: () => Uint8Array): Target {
@@ -119,8 +119,8 @@ const transactionTarget: Target = {
     if (!decoded.ok) return () => judged(bytes, decoded)
     const inspected = inspectTransaction(network.networkId, decoded.value)
     return () => {
-      if (!inspected.ok) return inspected.code === '' ? 'a failure without a code' : null
-      return inspected.value.length === 0 ? 'a transaction that needs no signature' : null
+      if (!inspected.ok) return inspected.code === '' ? 'a failure has no error code' : null
+      return inspected.value.length === 0 ? 'a transaction requires no signature' : null
     }
   }
 }
@@ -159,8 +159,8 @@ const snapshotTarget: Target = {
     if (!plain.ok) return () => judged(bytes, plain)
     const state = WorldState.decode(bytes, new StateIndex())
     return () => {
-      if (!equalBytes(state.root, State.hashTreeRoot(plain.value))) return 'tree and value have different roots'
-      return state.agents().length === plain.value.agents.records.length && state.sets.length > 0 ? null : 'tree and value hold different agents'
+      if (!equalBytes(state.root, State.hashTreeRoot(plain.value))) return 'the state tree and the decoded value have different roots'
+      return state.agents().length === plain.value.agents.records.length && state.sets.length > 0 ? null : 'the state tree has different agents from the decoded value, or no validator set'
     }
   }
 }
@@ -170,7 +170,7 @@ const nameTarget: Target = {
   sample: () => network.genesis.agents[0]!.name,
   read(bytes) {
     const name = nameFromBytes(bytes)
-    return () => (name === '' ? 'an empty name' : null)
+    return () => (name === '' ? 'the decoded name is empty' : null)
   }
 }
 
@@ -242,7 +242,7 @@ function judge(target: Target, bytes: Uint8Array): { wrong: string | null; ms: n
     const again = timed(target, bytes)
     if (again.wrong !== null || again.ms < best.ms) best = again
   }
-  return best.wrong === null && best.ms > SLOW_MS ? { ...best, wrong: `took ${best.ms.toFixed(1)} ms, ${SLOW_REPEATS} times` } : best
+  return best.wrong === null && best.ms > SLOW_MS ? { ...best, wrong: `took at least ${best.ms.toFixed(1)} ms in each of ${SLOW_REPEATS} attempts` } : best
 }
 
 const { values } = parseArgs({
@@ -271,7 +271,7 @@ if (values.help) {
 const inputs = integer('inputs', 1)
 const seed = integer('seed', 0)
 const targets = TARGETS.filter(({ name }) => values.only === undefined || name === values.only)
-if (targets.length === 0) stop(`There is no decoder "${values.only ?? ''}"; --help lists them.`)
+if (targets.length === 0) stop(`Unknown decoder "${values.only ?? ''}". Use --help to list the decoders.`)
 
 let findings = 0
 let worst = { ms: 0, target: '', bytes: 0 }

@@ -26,7 +26,7 @@ export function labScenario(run: SimRun): Result<Scenario> {
   if (module === null || mode < 0) return fail('bad-run', `there is no family ${[family, run.mode].join(' ').trim()}`)
   const whole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most
   if (!whole(nodes, 1, MAX_LAB_NODES)) return fail('bad-run', `nodes must be a whole number from 1 to ${MAX_LAB_NODES}`)
-  if (!whole(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number of 32 bits')
+  if (!whole(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
   if (!whole(virtualSeconds, 1, MAX_LAB_SECONDS)) return fail('bad-run', `virtualSeconds must be a whole number from 1 to ${MAX_LAB_SECONDS}`)
   if (!whole(byzantine, 0, nodes - 1)) return fail('bad-run', 'byzantine must be smaller than nodes')
   const { blockIntervalMs, slotMs } = module.defaultConfig(mode)

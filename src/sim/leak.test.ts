@@ -49,7 +49,7 @@ describe('inactivity leak (R12)', () => {
     }
     const [held] = finals(leaking)
     for (const simulation of [leaking, standing]) simulation.runUntil(at(40 + LEAK_MS / 1000))
-    expect(finals(leaking)[0], 'not before its time').toBe(held)
+    expect(finals(leaking)[0], 'nothing is finalised before the leak period ends').toBe(held)
     for (const simulation of [leaking, standing]) simulation.runUntil(at(200))
     expect(finals(standing)[0]).toBe(held)
     for (const node of [0, 1, 2, 3]) expect(finals(leaking)[node]).toBeGreaterThan(held! + LEAK + 20)
@@ -110,12 +110,12 @@ describe('inactivity leak (R12)', () => {
     simulation.runUntil(at(20 + (LEAK_MS - 8000) / 1000))
     simulation.heal(cut)
     const apart = Math.min(...finals(simulation))
-    expect(brokenBy(simulation, 110), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
+    expect(brokenBy(simulation, 110), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
     // Ten seconds after message loss ends, all nodes have converged. From then on, every block
     // interval must produce a final block.
     const together = Math.min(...finals(simulation))
     expect(together, `seed ${seed}`).toBeGreaterThan(apart + 3)
-    expect(brokenBy(simulation, 160), `seed ${seed}, ${left.length} of 7 apart`).toBeNull()
+    expect(brokenBy(simulation, 160), `seed ${seed}, ${left.length} of 7 nodes partitioned`).toBeNull()
     expect(told, `seed ${seed}`).not.toContain('leaked')
     expect(Math.min(...finals(simulation)) - together, `seed ${seed}`).toBeGreaterThanOrEqual(25)
   })
@@ -147,7 +147,7 @@ describe('inactivity leak (R12)', () => {
     const cut = simulation.split([0])
     simulation.runUntil(at(200))
     const alone = simulation.nodes[0]!.core
-    expect(alone.head().height, 'it has waited for longer than the leak').toBeGreaterThan(alone.tree.final.height + LEAK + 4)
+    expect(alone.head().height, 'the isolated node has waited longer than the leak period').toBeGreaterThan(alone.tree.final.height + LEAK + 4)
     expect(finals(simulation)[1]! - finals(simulation)[0]!).toBeGreaterThan(60)
     simulation.heal(cut)
     simulation.runUntil(at(240))
@@ -165,7 +165,7 @@ describe('inactivity leak (R12)', () => {
     for (const asleep of seed % 2 === 1 ? [0, 1] : [2, 3, 4]) simulation.crash(asleep, 12_000, 'kept')
     let now = 20_000
     while (begun.size === 0 && now < 300_000) simulation.runUntil(SIM_EPOCH_MS + (now += 20))
-    expect(begun.size, `seed ${seed}: one side is first`).toBe(1)
+    expect(begun.size, `seed ${seed}: only one side has leaked`).toBe(1)
     simulation.heal(cut)
     expect(brokenBy(simulation, 240), `seed ${seed}`).toBeNull()
     expect(Math.min(...finals(simulation)), `seed ${seed}`).toBeGreaterThan(8 + LEAK)

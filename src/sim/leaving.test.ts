@@ -76,7 +76,7 @@ describe.each(Object.entries(WAYS))('visitors who %s', (way, leave) => {
     expect(untilFinal(2)).toBeLessThan(8000)
   })
 
-  it(way === 'vanish' ? 'all at once pause the room until the operator forces a restart' : 'all at once leave one, too', () => {
+  it(way === 'vanish' ? 'pause the room until the operator forces a restart when they all leave together' : 'do not stall the room when they all leave together', () => {
     const { simulation, final, pass, untilFinal } = openRoom(4, 4)
     pass(60_000)
     for (const node of [1, 2, 3, 4]) leave(simulation, node)

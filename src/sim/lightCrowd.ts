@@ -149,7 +149,7 @@ export class LightCrowd {
     this.#held = this.#held.filter(({ height }) => height > newest)
     for (const { height, judge } of due) {
       const final = this.#final.get(height)
-      const wrong = final === undefined ? `height ${height} is final nowhere` : judge(final)
+      const wrong = final === undefined ? `no honest node has finalised height ${height}` : judge(final)
       if (wrong !== null) this.report.wrong.push(wrong)
     }
   }
@@ -161,14 +161,14 @@ export class LightCrowd {
     const members = [...head.sets[0]!.weights.keys()].sort().join()
     if (light.members !== '' && light.members !== members) this.report.changes++
     light.members = members
-    const judge = (final: Final) => (final.hash === hash && final.stateRoot === stateRoot ? null : `another block at height ${head.height}`)
+    const judge = (final: Final) => (final.hash === hash && final.stateRoot === stateRoot ? null : `accepted a head at height ${head.height} that is not the final block`)
     this.#held.push({ height: head.height, judge })
   }
 
   #judgeRecords(height: number, records: readonly AgentRecord[]): void {
     this.report.values += records.length
     const judge = (final: Final) =>
-      records.every(({ publicKey, balance }) => final.records.get(hexOf(publicKey)) === balance) ? null : `a balance at height ${height} that nobody has`
+      records.every(({ publicKey, balance }) => final.records.get(hexOf(publicKey)) === balance) ? null : `accepted a balance at height ${height} that differs from the final state`
     this.#held.push({ height, judge })
   }
 
@@ -190,7 +190,7 @@ export class LightCrowd {
 
   #ask(light: Light, { id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
     const node = this.simulation.nodes[Number(to)]
-    assert(node !== undefined, 'light nodes ask nodes that exist')
+    assert(node !== undefined, 'light nodes must only send requests to existing nodes')
     const away = !node.online || node.frozenUntil > this.simulation.now
     const answer = away ? null : this.#answer(node, asked.kind, messageBytes(asked))
     if (answer === null) return this.#give(light, { type: 'reply', id, from: to, result: fail('timeout') })

@@ -132,10 +132,10 @@ export function demandLiveness({ pace, calmMs, silence, finalAtHeal, settled, ho
   if (silence.ms > patienceMs(pace))
     throw new Violation('L1', `nothing became final at node ${silence.node} for ${seconds(silence.ms)} s from ${seconds(silence.from)} s on (final ${top})`)
   const due = Math.floor((calmMs - SETTLE_MS - pace.leakMs) / roundMs(pace, 0))
-  if (top - finalAtHeal < due) throw new Violation('L1', `only ${top - finalAtHeal} heights became final in ${calmMs / 1000} s after healing, ${due} are due`)
+  if (top - finalAtHeal < due) throw new Violation('L1', `only ${top - finalAtHeal} heights became final in ${calmMs / 1000} s after the network healed, expected at least ${due}`)
   if (calmMs < SETTLE_MS) return
   const late = honest.find(node => settled - node.final > MAX_LAG)
-  if (late !== undefined) throw new Violation('L3', `node ${late.index} stands at ${late.final}, the others stood at ${settled} a slot ago`)
+  if (late !== undefined) throw new Violation('L3', `node ${late.index} is at final height ${late.final}, but other nodes had reached ${settled} a slot ago`)
 }
 
 /**
@@ -190,7 +190,7 @@ export class InclusionWatch {
     for (const [id, waiting] of this.#waiting) {
       if (madeAt > waiting.at && height > waiting.height) waiting.madeSince++
       if (waiting.madeSince > INCLUSION_HEIGHTS)
-        throw new Violation('L2', `transaction ${id.slice(0, 8)} of node ${waiting.sender} was valid at ${waiting.height} and is not final at ${height}`)
+        throw new Violation('L2', `transaction ${id.slice(0, 8)} of node ${waiting.sender} was valid at height ${waiting.height} but is still not final at height ${height}`)
     }
   }
 }
@@ -207,12 +207,12 @@ export class InclusionWatch {
 export function demandNoTimer(node: number, core: NodeCore, effects: readonly Effect[], now: number): void {
   for (const effect of effects) {
     if (effect.type === 'event' && (effect.event.kind === 'notarised' || effect.event.kind === 'final'))
-      throw new Violation('L4', `node ${node}: height ${effect.event.height} became ${effect.event.kind} by a timer`)
+      throw new Violation('L4', `node ${node}: height ${effect.event.height} became ${effect.event.kind} on a timer instead of a message`)
     if (effect.type !== 'store' || effect.row.kind === 'propose' || effect.row.kind === 'rest') continue
     const first = (core.rounds.peek(effect.row.height)?.promised.size ?? 0) <= 1
     const entry = core.tree.get(effect.row.hash)!
     const isLate = core.rounds.timeOf(entry, core.tree.get(entry.parent)!) < now
     if (effect.row.kind === 'finalise' || (first && entry.header.rank === 0 && isLate))
-      throw new Violation('L4', `node ${node}: its promise to ${effect.row.kind} at ${effect.row.height} waited for a timer`)
+      throw new Violation('L4', `node ${node}: its vote to ${effect.row.kind} at height ${effect.row.height} waited for a timer`)
   }
 }

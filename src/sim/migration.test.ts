@@ -17,8 +17,8 @@ const [LEADER, VRF, LOWEST_HASH] = ['leader', 'vrf', 'lowestHash'].map(modeOf) a
 
 describe('changing the mode of midnight twice on a running chain', () => {
   const rooms = [
-    ['with all four there', 0],
-    ['with a liar that makes two blocks', 1]
+    ['with four honest nodes', 0],
+    ['with one equivocating node', 1]
   ] as const
   it.each(rooms)('%s: switches mode and proposers at an epoch boundary without stalling', (_, byzantine) => {
     /** By height: the mode after the final block, and the nodes that proposed. */

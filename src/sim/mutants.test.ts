@@ -65,7 +65,7 @@ describe('invariant checkers', () => {
     expect(small.plan.length).toBeLessThanOrEqual(3)
     expect(small.scenario.virtualMs).toBeLessThan(whole.virtualMs / 2)
     expect(attempt(small)).toEqual(small.failed)
-    expect(attempt({ ...small, scenario: { ...small.scenario, mutant: null } }), 'the mutant is what it takes').toBeNull()
+    expect(attempt({ ...small, scenario: { ...small.scenario, mutant: null } }), 'the shrunk run passes without the mutant').toBeNull()
   })
 
   it('rely on S6, S9, F1 and F2 to catch the mutants whose faulty rules they share', () => {

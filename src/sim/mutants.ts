@@ -153,12 +153,12 @@ const WITH_PLOTS: Partial<Scenario> = { family: 'spacetime', plots: true }
 const ONE_LIAR: Partial<Scenario> = { ...CALM, byzantine: 1 }
 
 export const MUTANTS: readonly Mutant[] = [
-  { name: 'finalise-always', breaks: 'R5: finalise although another block was notarised', finds: ['S1', 'S5'], rounds: FinaliseAlways, blindStore: true },
-  { name: 'votes-forgotten', breaks: 'R6: promises are not on the disk before they are sent', finds: ['S1', 'S5'], forgetVotes: true },
+  { name: 'finalise-always', breaks: 'R5: a validator votes to finalise although it notarised another block', finds: ['S1', 'S5'], rounds: FinaliseAlways, blindStore: true },
+  { name: 'votes-forgotten', breaks: 'R6: signing records are lost in a crash', finds: ['S1', 'S5'], forgetVotes: true },
   { name: 'taste-in-comparison', breaks: 'R3: taste decides which block is better', finds: ['L1'], rounds: TasteInComparison },
   {
     name: 'no-disqualification',
-    breaks: 'R3: two blocks of one proposer keep blocking the ranks behind it',
+    breaks: 'R3: an equivocating proposer keeps blocking the ranks after it',
     finds: ['L1'],
     rounds: NoDisqualification,
     // Under newer rules, the authority would recover from the stall.
@@ -168,31 +168,31 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'mark-of-finals',
-    breaks: 'R6: the mark beside the database follows final blocks, so a database that comes back old votes a second time above them',
+    breaks: 'R6: the watermark tracks only final blocks, so a node with an outdated database votes again above them',
     finds: ['S1', 'S5'],
     lowMark: true,
     scenario: { byzantine: 0, wipeMilli: 30 }
   },
-  { name: 'said-too-soon', breaks: 'R6: a promise is sent before it is on the disk', finds: ['S5'], hastyStore: true, scenario: CALM, seeds: 2 },
+  { name: 'said-too-soon', breaks: 'R6: a vote is sent before it is stored', finds: ['S5'], hastyStore: true, scenario: CALM, seeds: 2 },
   { name: 'half-quorum', breaks: 'R4: half of the weight is a quorum', finds: ['S1', 'S3'], rounds: HalfQuorum },
-  { name: 'tally-over-hashes', breaks: 'R4: votes for all blocks of a height are added up', finds: ['S1', 'S3'], rounds: TallyOverHashes },
+  { name: 'tally-over-hashes', breaks: 'R4: votes for all blocks at a height are added up', finds: ['S1', 'S3'], rounds: TallyOverHashes },
   {
     name: 'old-set',
-    breaks: 'R9: certificates are judged by the set of an earlier epoch',
+    breaks: 'R9: certificates are checked against the validator set of an earlier epoch',
     finds: ['S1', 'S3'],
     rounds: OldSet,
     scenario: { liars: ['equivocate'] }
   },
   {
     name: 'proofs-withheld',
-    breaks: 'R7: what is sent again leaves out the proofs of earlier rounds',
+    breaks: 'R7: retransmissions omit the certificates of earlier rounds',
     finds: ['L1', 'L3', 'S1'],
     withholdProofs: true,
     seenWith: 3
   },
   {
     name: 'rank-from-block-hash',
-    breaks: 'R1: the block with the smallest hash is the best one',
+    breaks: 'R1: the block with the lowest hash ranks first',
     finds: ['R1'],
     rounds: RankFromBlockHash,
     scenario: CALM,
@@ -200,7 +200,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'time-ahead',
-    breaks: 'R10: blocks from the future are voted for',
+    breaks: 'R10: validators vote for blocks with future timestamps',
     finds: ['R10'],
     rounds: TimeAhead,
     scenario: { ...ONE_LIAR, liars: ['ahead'] },
@@ -208,7 +208,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'nonce-unchecked',
-    breaks: 'S9: a transaction counts as often as it is sent',
+    breaks: 'S9: a transaction is applied every time it is sent',
     finds: ['S9'],
     everywhere: true,
     rules: transactions(({ check }) => ({
@@ -222,7 +222,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'coins-minted',
-    breaks: 'S6: a transfer is credited and not debited',
+    breaks: 'S6: a transfer credits the recipient without debiting the sender',
     finds: ['S6'],
     everywhere: true,
     rules: transactions(({ apply }) => ({
@@ -238,7 +238,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'foreign-heartbeat',
-    breaks: 'a heartbeat may name a block of another chain',
+    breaks: 'a heartbeat may reference a block of another chain',
     finds: ['F1'],
     everywhere: true,
     rules: transactions(({ check }) => ({
@@ -252,7 +252,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'slot-of-another',
-    breaks: 'a block counts in a slot that its maker does not hold',
+    breaks: 'a block is accepted in a slot that its proposer does not hold',
     finds: ['S4'],
     rules: overlooking('bad-rank'),
     scenario: { ...ONE_LIAR, family: 'vision', liars: ['impostor'] },
@@ -260,7 +260,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'plot-not-bound',
-    breaks: 'a proof of space counts for whoever shows it',
+    breaks: 'a proof of space is accepted from a node that does not own the plot',
     finds: ['F2'],
     everywhere: true,
     rules: overlooking('foreign-plot'),
@@ -270,7 +270,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'proof-counts-twice',
-    breaks: 'a proof of space answers every challenge',
+    breaks: 'a proof of space is accepted for any challenge',
     finds: ['F2'],
     everywhere: true,
     rules: overlooking('wrong-score'),
@@ -279,7 +279,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'line-by-arrival',
-    breaks: 'R1: who asks first stands first in line',
+    breaks: 'R1: the proposer ranking depends on the order of queries',
     finds: ['F3'],
     rules: families(family => {
       let asked = 0
@@ -290,7 +290,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'orphans-unbounded',
-    breaks: 'S10: blocks without a parent are kept without end',
+    breaks: 'S10: orphan blocks accumulate without limit',
     finds: ['S10'],
     limits: { orphans: { blocks: Infinity, parentsPerProposer: Infinity } },
     scenario: { ...ONE_LIAR, liars: ['flood'] },
@@ -298,7 +298,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'mempool-unbounded',
-    breaks: 'S10: transactions wait without end',
+    breaks: 'S10: the mempool grows without limit',
     finds: ['S10'],
     limits: { mempool: { transactions: Infinity, perSender: Infinity } },
     scenario: { ...ONE_LIAR, liars: ['flood'] },
@@ -306,7 +306,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'snapshot-of-another-height',
-    breaks: 'S8: a snapshot holds the state of another height than it says',
+    breaks: 'S8: a snapshot is labelled with the wrong height',
     finds: ['S8'],
     commit: ({ snapshot, ...batch }) => ({
       ...batch,

@@ -115,7 +115,7 @@ export function runPresets(options: PresetRoomOptions, platform: SimPlatform): P
   const done = (): boolean => [...opinions.values()].every(({ blocks }) => blocks >= options.heights)
   for (let time = SIM_EPOCH_MS; !done(); time += LOOK_EVERY_MS) {
     if (time - SIM_EPOCH_MS > options.patienceMs)
-      throw new Error(`after ${options.patienceMs / MINUTE_MS} virtual minutes: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`)
+      throw new Error(`Timed out after ${options.patienceMs / MINUTE_MS} virtual minutes. Final blocks per preset: ${[...opinions].map(([name, { blocks }]) => `${name} ${blocks}`).join(', ')}`)
     simulation.runUntil(time)
     for (const member of members) live(simulation, member)
   }

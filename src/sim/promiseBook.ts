@@ -32,7 +32,7 @@ export class PromiseBook {
   voted(node: number, kind: 'notarise' | 'finalise', height: number, hash: string): void {
     const given = this.#of(node, height)
     const clash = (): never => {
-      throw new Violation('S5', `node ${node} promised to ${kind} ${hash.slice(0, 8)} at ${height} against an earlier promise`)
+      throw new Violation('S5', `node ${node} stored a vote to ${kind} ${hash.slice(0, 8)} at height ${height} that conflicts with an earlier vote`)
     }
     if (given.finalise !== null && given.finalise !== hash) clash()
     if (kind === 'notarise') given.notarise.add(hash)
@@ -47,7 +47,7 @@ export class PromiseBook {
     const { proposed } = this.#of(node, height)
     const known = proposed.get(parent)
     if (known !== undefined && known !== hash)
-      throw new Violation('S5', `node ${node} proposed ${hash.slice(0, 8)} at ${height}, and ${known.slice(0, 8)} on the same parent before`)
+      throw new Violation('S5', `node ${node} proposed ${hash.slice(0, 8)} at height ${height} after proposing ${known.slice(0, 8)} on the same parent`)
     proposed.set(parent, hash)
   }
 

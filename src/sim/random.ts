@@ -67,7 +67,7 @@ export class Random {
 
   pick<T>(items: readonly T[]): T {
     const item = items[this.below(items.length)]
-    if (item === undefined) throw new Error('assertion failed: pick from an empty list')
+    if (item === undefined) throw new Error('assertion failed: cannot pick from an empty list')
     return item
   }
 

@@ -122,8 +122,8 @@ describe('recording a live node', () => {
 
   it('rejects input that is not a recording', () => {
     const options = { signer: createSigner(new Uint8Array(32).fill(1)), verifier: syncVerifier }
-    expect(() => playBack([], options)).toThrow('nothing of node 0')
-    expect(() => playBack(['{"n":0,"t":1,"input":{"type":"tick"},"effects":[]}'], options)).toThrow('does not begin with an opening')
+    expect(() => playBack([], options)).toThrow('no entries for node 0')
+    expect(() => playBack(['{"n":0,"t":1,"input":{"type":"tick"},"effects":[]}'], options)).toThrow('lacks its header line')
     expect(() => playBack(['{"quorumble":"recording","version":9}'], options)).toThrow('version 2')
   })
 })

@@ -148,10 +148,10 @@ export function playBack(lines: Iterable<string>, { node = 0, verifier, ...optio
     if ((step.n ?? 0) !== node) continue
     if (step.quorumble !== undefined)
       playback = { core: open(step, options), steps: 0, isLegacy: step.recoveryRevision !== RECOVERY_REVISION, difference: null }
-    else if (playback === null) throw new Error('The recording does not begin with an opening.')
+    else if (playback === null) throw new Error('The recording lacks its header line.')
     else play(playback, step, verifier)
   }
-  if (playback === null) throw new Error(`The recording holds nothing of node ${node}.`)
+  if (playback === null) throw new Error(`The recording has no entries for node ${node}.`)
   return playback
 }
 
@@ -159,14 +159,14 @@ function readStep(line: string, number: number): Record<string, unknown> {
   try {
     return JSON.parse(line) as Record<string, unknown>
   } catch {
-    throw new Error(`Line ${number} is none of a recording.`)
+    throw new Error(`Line ${number} of the recording is not valid JSON.`)
   }
 }
 
 function open(step: Record<string, unknown>, options: Omit<PlaybackOptions, 'verifier' | 'node'>): NodeCore {
-  if (step.quorumble !== 'recording' || step.version !== VERSION) throw new Error(`This is no recording of version ${VERSION}.`)
+  if (step.quorumble !== 'recording' || step.version !== VERSION) throw new Error(`The file is not a recording in format version ${VERSION}.`)
   const genesis = decodeGenesis(fromHex(String(step.genesis)) ?? new Uint8Array(0))
-  if (!genesis.ok) throw new Error(`The recording's genesis cannot be used: ${genesis.detail}`)
+  if (!genesis.ok) throw new Error(`The recording's genesis is invalid: ${genesis.detail}`)
   const life = {
     genesis: genesis.value,
     name: String(step.name),
@@ -229,7 +229,7 @@ function intentOf(recorded: Intent | { kind: 'invite'; publicKey: Uint8Array; na
  */
 function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Message {
   const { kind, bytes } = recorded as { kind: MessageName; bytes: Uint8Array }
-  if (!(kind in MESSAGES)) throw new Error(`The recording holds a message of an unknown kind "${kind}".`)
+  if (!(kind in MESSAGES)) throw new Error(`The recording contains a message of unknown kind "${kind}".`)
   const door = new Ingress({ networkId: networkIdOf(core.genesis), finalHeight: () => 0, setAt: () => EVERYBODY, isAgent: () => true })
   const { opened } = new Reading(core.networkId, bytes, [kind])
   const admitted = isRefusal(opened)
@@ -238,6 +238,6 @@ function admit(core: NodeCore, recorded: unknown, verifier: SyncVerifier): Messa
         opened,
         opened.checks.map(check => verifier.verify(check))
       )
-  if (isRefusal(admitted)) throw new Error(`The recording holds a message that ingress refuses: ${admitted.code}`)
+  if (isRefusal(admitted)) throw new Error(`The recording contains a message that fails validation: ${admitted.code}`)
   return admitted
 }

@@ -43,7 +43,7 @@ class PublishesUnstored extends RecoveryCoordinator {
 }
 
 export const RECOVERY_MUTANTS: readonly Mutant[] = [
-  { name: 'forced-restart-by-default', breaks: 'two minutes of silence count as proof', finds: ['S1', 'S3'], coordinator: ForcesRestart },
+  { name: 'forced-restart-by-default', breaks: 'the authority forces a restart after a stall of two minutes', finds: ['S1', 'S3'], coordinator: ForcesRestart },
   { name: 'crash-safe-for-proven', breaks: 'an invited room recovers on a third of the weight', finds: ['S1', 'S3'], coordinator: AlwaysCrashSafe },
   { name: 'forgotten-release', breaks: 'a restarted authority counts a goodbye that it has released', finds: ['S1', 'S3'], coordinator: ForgetsReleases },
   {

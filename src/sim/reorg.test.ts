@@ -59,7 +59,7 @@ describe('a reorganisation', () => {
           }
         return amounts.sort()
       }
-      expect([transfersOf(0), transfersOf(2)], 'each side has its own').toEqual([[1000n], [1002n]])
+      expect([transfersOf(0), transfersOf(2)], 'each side has only its own transfer').toEqual([[1000n], [1002n]])
       simulation.heal(cut)
       simulation.runUntil(SIM_EPOCH_MS + 180_000)
 

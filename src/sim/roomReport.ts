@@ -5,8 +5,8 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const share = (part: number, whole: number): string => `${whole === 0 ? '0.0' : ((100 * part) / whole).toFixed(1)} %`
 
 export function lineOfRoom({ seed, finalHeight, diedAtMs, anchors, alarms, peopledMs, quietMs, longestMs, newRooms, longestWaitMs }: RoomReport): string {
-  const life = diedAtMs === null ? 'lives' : `dead since ${seconds(diedAtMs)}`
-  return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, anchors ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
+  const life = diedAtMs === null ? 'alive' : `dead since ${seconds(diedAtMs)}`
+  return `seed ${seed}: ${life}, final ${finalHeight}, longest pause ${seconds(longestMs)}, ${share(quietMs, peopledMs)} of the time without a final block, checkpoints ${anchors}, alarms ${alarms}, new rooms ${newRooms}, longest wait of a newcomer ${seconds(longestWaitMs)}`
 }
 
 /** Summarises all runs. */
@@ -14,12 +14,12 @@ export function linesOfRooms(reports: readonly RoomReport[]): string[] {
   const sum = (of: (report: RoomReport) => number): number => reports.reduce((total, report) => total + of(report), 0)
   const dead = reports.flatMap(({ diedAtMs }) => diedAtMs ?? []).sort((a, b) => a - b)
   return [
-    `${reports.length} rooms, ${dead.length} dead${dead.length === 0 ? '' : ` (half of them after ${seconds(dead[(dead.length - 1) >> 1]!)})`}`,
+    `${reports.length} rooms, ${dead.length} dead${dead.length === 0 ? '' : ` (median lifetime ${seconds(dead[(dead.length - 1) >> 1]!)})`}`,
     `longest pause ${seconds(Math.max(0, ...reports.map(({ longestMs }) => longestMs)))}, ${share(
       sum(({ quietMs }) => quietMs),
       sum(({ peopledMs }) => peopledMs)
     )} of the time without a final block`,
-    `anchors ${sum(({ anchors }) => anchors)}, alarms ${sum(({ alarms }) => alarms)}`,
+    `checkpoints ${sum(({ anchors }) => anchors)}, alarms ${sum(({ alarms }) => alarms)}`,
     `new rooms ${sum(({ newRooms }) => newRooms)}, longest wait of a newcomer ${seconds(Math.max(0, ...reports.map(({ longestWaitMs }) => longestWaitMs)))}`
   ]
 }

@@ -20,7 +20,7 @@ describe('RoomWatch', () => {
     room.proposed(1, 7, 'aa')
     room.proposed(2, 7, 'bb')
     room.proposed(1, 8, 'bb')
-    expect(() => room.proposed(1, 7, 'bb')).toThrow(/^L6: node 1 proposes at 7/)
+    expect(() => room.proposed(1, 7, 'bb')).toThrow(/^L6: node 1 proposed at height 7/)
   })
 
   it('L7: counts a pause only while the room is occupied, and reports it once', () => {
@@ -28,7 +28,7 @@ describe('RoomWatch', () => {
     for (let now = 0; now <= 60_000; now += 1000) room.look(now, false, 0)
     expect(room.figures).toEqual({ peopledMs: 0, quietMs: 0, longestMs: 0 })
     for (let now = 61_000; now <= 91_000; now += 1000) room.look(now, true, 0)
-    expect(() => room.look(92_000, true, 0)).toThrow(/^L7: nothing has become final for 31.0 s/)
+    expect(() => room.look(92_000, true, 0)).toThrow(/^L7: no block was finalised for 31.0 s/)
     room.look(93_000, true, 0)
     expect(room.figures).toEqual({ peopledMs: 32_000, quietMs: 27_000, longestMs: 32_000 })
     room.risen(94_000, 0, 1)
@@ -45,7 +45,7 @@ describe('RoomWatch', () => {
     room.seats(4, here, new Map([['aa', 1]]))
     room.seats(8, here, undefined)
     room.seats(12, here.slice(1), new Map([['bb', 1]]))
-    expect(() => room.seats(16, here, new Map([['bb', 1]]))).toThrow(/^L8: node 0 is here and votes no more after 16; 1 do/)
+    expect(() => room.seats(16, here, new Map([['bb', 1]]))).toThrow(/^L8: node 0 is online but was removed from the validator set after height 16 \(set size 1\)/)
   })
 
   it('skips the checks that the scenario disables', () => {

@@ -98,7 +98,7 @@ export class RoomWatch {
     const { pauseLimitMs } = this.limits
     if (pauseLimitMs === 0 || this.pauseMs <= pauseLimitMs || this.#told) return
     this.#told = true
-    throw new Violation('L7', `nothing has become final for ${(this.pauseMs / 1000).toFixed(1)} s although people are there (final ${height})`)
+    throw new Violation('L7', `no block was finalised for ${(this.pauseMs / 1000).toFixed(1)} s although the room is occupied (final height ${height})`)
   }
 
   /**
@@ -130,7 +130,7 @@ export class RoomWatch {
     for (let row = 0, height = from + 1; height < to; height++) {
       row = isSpoilt(height) ? 0 : row + 1
       if (row > rowLimit)
-        throw new Violation('L5', `${row} heights in a row, up to ${height}, were not final in their own round, and no liar was first in line`)
+        throw new Violation('L5', `${row} heights in a row, up to ${height}, were not finalised in their own round although no Byzantine proposer ranked first`)
     }
   }
 
@@ -147,7 +147,7 @@ export class RoomWatch {
     if (before !== undefined && before !== parent)
       throw new Violation(
         'L6',
-        `node ${node} proposes at ${height} on ${parent.slice(0, 8)}, and has done so on ${before.slice(0, 8)}, which is notarised, too`
+        `node ${node} proposed at height ${height} on parent ${parent.slice(0, 8)} after proposing on notarised parent ${before.slice(0, 8)}`
       )
   }
 }

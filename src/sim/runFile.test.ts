@@ -32,15 +32,15 @@ describe('run files', () => {
     ['does not begin with a run', '{"quorumble":"recording"}'],
     ['version', changed(file => void (file.version = 2))],
     ['has no scenario', changed(file => void (file.scenario = 3 as never))],
-    ['has no "seed"', changed(file => delete file.scenario.seed)],
+    ['lacks the required field "seed"', changed(file => delete file.scenario.seed)],
     ['"nodes" must be', changed(file => void (file.scenario.nodes = 1.5))],
-    ['"colour" is not known', changed(file => void (file.scenario.colour = 'red'))],
-    ['"lossMilli" must be a number', changed(file => void (file.scenario.lossMilli = '80'))],
+    ['"colour" is unknown', changed(file => void (file.scenario.colour = 'red'))],
+    ['"lossMilli" must be a non-negative number', changed(file => void (file.scenario.lossMilli = '80'))],
     ['"latencyMs" must be', changed(file => void (file.scenario.latencyMs = [9, 3]))],
     ['"liars" must be', changed(file => void (file.scenario.liars = ['charmer']))],
     ['"taste" must be a boolean', changed(file => void (file.scenario.taste = 1))],
-    ['no mutant "gremlin"', changed(file => void (file.scenario.mutant = 'gremlin'))],
-    ['no family "martian"', changed(file => void (file.scenario.family = 'martian'))],
+    ['unknown mutant "gremlin"', changed(file => void (file.scenario.mutant = 'gremlin'))],
+    ['unknown family or mode: "martian"', changed(file => void (file.scenario.family = 'martian'))],
     ['Event 1 of the fault plan', changed(file => void (file.faults[0] = { kind: 'liar', node: 5, lie: 'silent' }))]
   ])('are rejected when invalid: %s', (reason, text) => {
     expect(() => decodeRun(text)).toThrow(reason)

@@ -316,6 +316,7 @@ export const STANDARD: Omit<Scenario, 'seed' | 'nodes' | 'byzantine'> = {
 /** A network without an authority. Nodes that lack a quorum must wait for the others. */
 export const NO_AUTHORITY = { genesis: (): Partial<NetworkOptions> => ({ authority: new Uint8Array(32) }) }
 
+/** No faults, exact clocks and no taste delays, so the protocol runs at its natural pace. */
 export const CALM = {
   byzantine: 0,
   lateLiarMilli: 0,

@@ -14,7 +14,7 @@ it('behaves like a separate GenerationMap for each node, and is empty after a re
     if (random.chance(10)) nodes[node] = start(node)
     const [shared, own] = nodes[node]
     // The same id occasionally arrives as a new object.
-    if (!messages.has(id) || random.chance(100)) messages.set(id, { id, marks: null })
+    if (!messages.has(id) || random.chance(100)) messages.set(id, { id, generations: null })
     expect(shared.get(messages.get(id))).toBe(own.get(id))
     if (random.chance(300)) continue
     shared.set(messages.get(id), true)

@@ -42,7 +42,7 @@ const MARGIN_MS = 1000
 export function shrink(run: Run, attempt: (run: Run) => Failed | null, mayGoOn: () => boolean): Shrunk {
   let runs = 1
   const first = attempt(run)
-  if (first === null) throw new Error('The run does not fail, so there is nothing to make smaller.')
+  if (first === null) throw new Error('The run does not fail, so there is nothing to shrink.')
   let best: Shrunk = { ...run, failed: first, runs }
   /** Adopts the smaller run if it violates the same invariant. */
   const keep = (smaller: Run): boolean => {

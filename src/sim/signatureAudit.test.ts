@@ -10,7 +10,7 @@ const platform = { fastVerify: fast, fastSign: nodeFastSign }
 const working = async checks => checks.map(check => fast.verify(check))
 const JUDGES = [
   ['works', working],
-  ['fails', () => Promise.reject(new Error('no thread to ask'))]
+  ['fails', () => Promise.reject(new Error('verifier thread unavailable'))]
 ]
 
 it.each(JUDGES)('with a verifier thread that %s, a run has the same history and verifies at least as many signatures', async (_how, judge) => {

@@ -48,6 +48,6 @@ export class SignatureAudit {
   async close(): Promise<void> {
     if (this.#batch.length > 0) this.#send()
     await Promise.all(this.#underWay)
-    if (this.#refused > 0) throw new Violation('S3', `${this.#refused} of ${this.verified} signatures that nodes have counted on do not hold`)
+    if (this.#refused > 0) throw new Violation('S3', `${this.#refused} of ${this.verified} signatures that nodes relied on are invalid`)
   }
 }

@@ -27,7 +27,7 @@ const SMALLEST_DEPOSIT = 1_000_000n
 /** Returns the default configuration of the scenario's family, with the scenario's timing. */
 function configOf({ family, mode, blockIntervalMs, slotMs }: Pick<Scenario, 'family' | 'mode' | 'blockIntervalMs' | 'slotMs'>): ChainConfig {
   const module = familyModule(family)
-  assert(module !== null, `there is a family ${family}`)
+  assert(module !== null, `family "${family}" exists`)
   return { ...module.defaultConfig(mode), blockIntervalMs, slotMs }
 }
 

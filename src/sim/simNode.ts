@@ -171,8 +171,8 @@ export function describeNode({ index, core, online, liar }: SimNode): string {
   const promised = [...(record?.promised ?? [])].map(hash => hash.slice(0, 6)).join(',')
   const peers = core.peers.all().map(note => `${note.peer}@${note.finalHeight}${note.failures > 0 ? `!${note.failures}` : ''}`)
   return [
-    `node ${index}${liar === null ? '' : ` (liar: ${liar.kind}${liar.lies ? '' : ', honest so far'})`}${online ? '' : ' off'}: final ${core.tree.final.height}, round ${round}`,
-    `set ${known === null ? 'unknown' : known.weights.size}, promised ${promised}, blocks ${blocks.join(' ')}`,
+    `node ${index}${liar === null ? '' : ` (Byzantine: ${liar.kind}${liar.lies ? '' : ', honest so far'})`}${online ? '' : ' offline'}: final ${core.tree.final.height}, round ${round}`,
+    `validators ${known === null ? 'unknown' : known.weights.size}, voted for ${promised}, blocks ${blocks.join(' ')}`,
     `peers ${peers.join(' ')}, requests ${core.requestCount}, tree ${core.tree.size}`
   ].join(', ')
 }

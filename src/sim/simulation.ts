@@ -379,7 +379,7 @@ export class Simulation {
   /** Describes each node in one line for a failure report. */
   describe(): string[] {
     const told = this.nodes.filter(({ online }) => online || !this.scenario.visitors)
-    return told.map(node => describeNode(node)).concat(`refused ${[...this.refusals].map(([code, n]) => `${code}:${n}`).join(' ')}`)
+    return told.map(node => describeNode(node)).concat(`rejected ${[...this.refusals].map(([code, n]) => `${code}:${n}`).join(' ')}`)
   }
 
   /**
@@ -391,7 +391,7 @@ export class Simulation {
       const event = this.#queue.pop()!
       this.#atThisTime = at > this.now ? 0 : this.#atThisTime + 1
       if (this.#atThisTime > MAX_EVENTS_AT_ONCE)
-        throw new Violation('L1', `time stands still at ${this.now - SIM_EPOCH_MS} ms: ${event.kind} events without end`)
+        throw new Violation('L1', `virtual time is stuck at ${this.now - SIM_EPOCH_MS} ms in an endless series of ${event.kind} events`)
       this.now = Math.max(this.now, at)
       this.events++
       this.#happen(event)
@@ -895,7 +895,7 @@ export class Simulation {
   submit(index: number, intent: Intent): void {
     const node = this.nodes[index]!
     for (const effect of this.#input(node, { type: 'submit', id: 1, intent }, intent.kind.length)) {
-      if (effect.type === 'submitted' && !effect.result.ok) throw new Error(`assertion failed: ${intent.kind} is refused: ${effect.result.code}`)
+      if (effect.type === 'submitted' && !effect.result.ok) throw new Error(`assertion failed: the ${intent.kind} intent was rejected: ${effect.result.code}`)
     }
   }
 

@@ -23,7 +23,7 @@ describe('thirty agents with mixed personalities', () => {
 
   it('keep the chain making progress despite taste delays of up to seven slots (R8)', () => {
     expect(societyFaults(report, HEIGHTS)).toEqual([])
-    expect(report.opinions.reject, 'there is something to dislike').toBeGreaterThan(0)
+    expect(report.opinions.reject, 'some blocks are disapproved of').toBeGreaterThan(0)
     expect(report.slots.slice(1).some(count => count > 0)).toBe(true)
   })
 
@@ -33,7 +33,7 @@ describe('thirty agents with mixed personalities', () => {
     expect(report.alliances['active'] ?? 0).toBeGreaterThan(0)
     expect(report.drama['alliance-formed'] ?? 0).toBeGreaterThan(0)
     const [least, most] = report.influence
-    expect(most, 'they are not all alike any more').toBeGreaterThan(least)
+    expect(most, 'agents differ in influence').toBeGreaterThan(least)
   })
 
   it('have the same vote weights as in a room without social activity, whatever their influence', () => {
@@ -64,9 +64,9 @@ describe('thirty agents with mixed personalities', () => {
 describe('findSocietyProblems', () => {
   it.each([
     ['too few heights', { heights: 9 }],
-    ['a step that is too long', { worstStepMs: 20_001 }],
+    ['a notarisation that takes too long', { worstStepMs: 20_001 }],
     ['an invalid block', { refused: 1 }],
-    ['unequal votes', { unequalSets: 1 }]
+    ['unequal vote weights', { unequalSets: 1 }]
   ])('reports %s', (_, change) => {
     const sound = { heights: 10, worstStepMs: 20_000, allowedStepMs: 20_000, refused: 0, unequalSets: 0 } as SocietyReport
     expect(societyFaults(sound, 10)).toEqual([])

@@ -220,10 +220,10 @@ function counted(names: readonly string[]): Record<string, number> {
 export function societyFaults(report: SocietyReport, heights: number): string[] {
   const { worstStepMs, allowedStepMs, refused, unequalSets } = report
   return [
-    ...(report.heights < heights ? [`Only ${report.heights} of ${heights} heights became final in time.`] : []),
-    ...(worstStepMs > allowedStepMs ? [`R8: a height was waited for ${worstStepMs} ms, ${allowedStepMs} are allowed.`] : []),
-    ...(refused > 0 ? [`${refused} blocks were found invalid.`] : []),
-    ...(unequalSets > 0 ? [`In ${unequalSets} validator sets one vote weighed more than another.`] : [])
+    ...(report.heights < heights ? [`Only ${report.heights} of ${heights} heights were finalised in time.`] : []),
+    ...(worstStepMs > allowedStepMs ? [`R8: notarising a height took ${worstStepMs} ms, but the limit is ${allowedStepMs} ms.`] : []),
+    ...(refused > 0 ? [`${refused} blocks were rejected as invalid.`] : []),
+    ...(unequalSets > 0 ? [`${unequalSets} validator sets had unequal vote weights.`] : [])
   ]
 }
 
@@ -235,11 +235,11 @@ export function linesOfSociety(report: SocietyReport, seconds: number): string[]
   const { approve, reject } = report.opinions
   return [
     `${report.heights} heights in ${Math.round(report.virtualMs / 1000)} virtual seconds, ${Math.round(seconds)} s`,
-    `longest step ${report.worstStepMs} ms (${report.allowedStepMs} allowed), longest time between two final blocks ${report.worstFinalMs} ms`,
-    `opinions: ${approve} for, ${reject} against; by slots of delay 0 to 7: ${report.slots.join(', ')}`,
-    `blocks found invalid: ${report.refused}; validator sets in which one vote weighs more: ${report.unequalSets} of ${report.sets}`,
+    `longest time between notarisations ${report.worstStepMs} ms (limit ${report.allowedStepMs} ms), between final blocks ${report.worstFinalMs} ms`,
+    `opinions: ${approve} for, ${reject} against; by delay of 0 to 7 slots: ${report.slots.join(', ')}`,
+    `invalid blocks: ${report.refused}; validator sets with unequal weights: ${report.unequalSets} of ${report.sets}`,
     `memes ${report.memes}, reactions ${report.reactions}; alliances: ${listed(report.alliances)}`,
     `drama: ${listed(report.drama)}; influence ${report.influence.join(' to ')} of 1000`,
-    `story ${report.stateRoot.slice(0, 16)}, log ${report.logHash}`
+    `state root ${report.stateRoot.slice(0, 16)}, log ${report.logHash}`
   ]
 }

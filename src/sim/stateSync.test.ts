@@ -27,14 +27,14 @@ const fast = createNodeFast()
  * starts offline.
  */
 function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scenario: Partial<Scenario> = {}, comesLate = LATE) {
-  const told: Extract<CoreEvent, { kind: 'state-sync' }>[] = []
+  const events: Extract<CoreEvent, { kind: 'state-sync' }>[] = []
   const plan = Object.entries(lies).map(([node, lie]) => ({ kind: 'liar' as const, node: Number(node), lie, at: 0 }))
   const simulation = new Simulation(
     { ...STANDARD, ...CALM, seed, nodes: 5, blockIntervalMs: 500, slotMs: 400, epochLength: 8, transfersPerMinute: 20, ...scenario },
     { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true, cache: new VerificationCache() },
     {
       event: (node, event) => {
-        if (node === comesLate && event.kind === 'state-sync') told.push(event)
+        if (node === comesLate && event.kind === 'state-sync') events.push(event)
       }
     },
     plan
@@ -47,8 +47,8 @@ function setUp(seed: number, lies: Readonly<Record<number, LiarKind>> = {}, scen
     for (const end = simulation.now + ms; !what() && simulation.now < end;) simulation.runUntil(simulation.now + step)
     return what()
   }
-  const steps = () => told.map(({ step }) => step)
-  return { simulation, late, tip, until, steps, told }
+  const steps = () => events.map(({ step }) => step)
+  return { simulation, late, tip, until, steps, events }
 }
 
 describe('a late joiner', () => {
@@ -68,21 +68,21 @@ describe('a late joiner', () => {
   })
 
   it('completes the sync although one peer serves corrupt snapshots and another never replies', () => {
-    const { simulation, late, tip, until, told, steps } = setUp(2, { 1: 'lyingSnapshot', 2: 'stalledServer' })
+    const { simulation, late, tip, until, events, steps } = setUp(2, { 1: 'lyingSnapshot', 2: 'stalledServer' })
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
     simulation.restart(LATE)
     expect(until(() => late().tree.final.height >= tip() - 2, 60_000)).toBe(true)
     expect(steps()).toContain('complete')
-    for (const { step, detail } of told) if (step === 'refused') expect(detail).toMatch(/^1: (chunk|manifest): /)
+    for (const { step, detail } of events) if (step === 'refused') expect(detail).toMatch(/^1: (chunk|manifest): /)
   })
 
   it('rejects every peer and replays the blocks when all snapshots are corrupt', () => {
     const lies = { 0: 'lyingSnapshot', 1: 'lyingSnapshot', 2: 'lyingSnapshot', 4: 'lyingSnapshot' } as const
-    const { simulation, late, tip, until, told, steps } = setUp(5, lies)
+    const { simulation, late, tip, until, events, steps } = setUp(5, lies)
     expect(until(() => tip() > FAR, 600_000, 5000)).toBe(true)
     simulation.restart(LATE)
     expect(until(() => late().tree.final.height >= tip() - 2, 90_000)).toBe(true)
-    const refused = told.filter(({ step }) => step === 'refused').map(({ detail }) => detail[0])
+    const refused = events.filter(({ step }) => step === 'refused').map(({ detail }) => detail[0])
     expect([...new Set(refused)].sort()).toEqual(['0', '1', '2', '4'])
     expect(steps()).toContain('given-up')
     expect(steps()).not.toContain('complete')
@@ -143,7 +143,7 @@ describe('a late joiner', () => {
       simulation.crash(node, null)
     }
     runTo(280)
-    expect(simulation.nodes[1]!.store.range(1, 1e9)[0]!.height, 'blocks that the absent lack are pruned').toBeGreaterThan(
+    expect(simulation.nodes[1]!.store.range(1, 1e9)[0]!.height, 'the blocks that the absent nodes lack are pruned').toBeGreaterThan(
       simulation.nodes[6]!.core.tree.final.height
     )
     for (const [node] of leaves) simulation.restart(node)
@@ -153,11 +153,11 @@ describe('a late joiner', () => {
   })
 
   it.each([
-    ['all of which answer', []],
-    ['one of which is frozen before it says hello', [5]]
+    ['that all respond', []],
+    ['of which one is unreachable before its handshake', [5]]
   ])('syncs and then registers when it joins a long chain in a group of tabs %s', (_, mute) => {
     const together = [1, 2, 3, 4]
-    const told: string[] = []
+    const events: string[] = []
     const simulation = new Simulation(
       {
         ...STANDARD,
@@ -174,7 +174,7 @@ describe('a late joiner', () => {
       { fastVerify: fast, fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true },
       {
         event: (node, event) => {
-          if (event.kind === 'state-sync') told.push(`${node} ${event.step}`)
+          if (event.kind === 'state-sync') events.push(`${node} ${event.step}`)
         }
       }
     )
@@ -192,7 +192,7 @@ describe('a late joiner', () => {
     const finals = [0, ...together].map(node => simulation.nodes[node]!.core.tree.final.height)
     expect(tip() - Math.min(...finals), finals.join(' ')).toBeLessThanOrEqual(2)
     // Nodes with even indices are archives, which replay all blocks.
-    expect(told.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
+    expect(events.sort()).toEqual(['1 begun', '1 complete', '3 begun', '3 complete'])
     const registered = together.map(node => simulation.nodes[0]!.core.agent(simulation.nodes[node]!.signer.publicKey)?.registeredAt ?? 0)
     expect(Math.min(...registered), registered.join(' ')).toBeGreaterThan(FAR)
     // The newcomers soon become validators, and finality continues.

@@ -111,7 +111,7 @@ describe('SimStore', () => {
   })
 
   it('accepts a conflicting vote after a wipe if the watermark tracks only final blocks', () => {
-    const store = open({ lowMark: true })
+    const store = open({ laggingWatermark: true })
     const { number } = store.castVote(row(1, 'cc', 'finalise'), [], 0, 5)
     store.acknowledge(number)
     store.crash(10, 'kept')

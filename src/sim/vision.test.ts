@@ -14,33 +14,33 @@ import { SIM_EPOCH_MS, Simulation } from './simulation'
 
 const platform = { fastVerify: createNodeFast(), fastSign: nodeFastSign, vrf: MODEL_VRF, trustOwn: true }
 
-interface Told {
+interface TimedEvent {
   at: number
   node: number
   event: CoreEvent
 }
 
-function start(change: Partial<Scenario> = {}): { simulation: Simulation; told: Told[]; until: (seconds: number) => void } {
-  const told: Told[] = []
+function start(change: Partial<Scenario> = {}): { simulation: Simulation; events: TimedEvent[]; until: (seconds: number) => void } {
+  const events: TimedEvent[] = []
   const scenario = { ...STANDARD, ...CALM, family: 'vision', nodes: 4, byzantine: 0, seed: 5, virtualMs: 600_000, ...change }
-  const simulation = new Simulation(scenario, platform, { event: (node, event, now) => void told.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event }) })
-  return { simulation, told, until: seconds => simulation.runUntil(SIM_EPOCH_MS + 1000 * seconds) }
+  const simulation = new Simulation(scenario, platform, { event: (node, event, now) => void events.push({ at: (now - SIM_EPOCH_MS) / 1000, node, event }) })
+  return { simulation, events, until: seconds => simulation.runUntil(SIM_EPOCH_MS + 1000 * seconds) }
 }
 
-const of = <K extends CoreEvent['kind']>(told: readonly Told[], kind: K) =>
-  told.flatMap(({ event, ...rest }) => (event.kind === kind ? [{ ...rest, ...(event as Extract<CoreEvent, { kind: K }>) }] : []))
-const finals = (told: readonly Told[], node: number) => of(told, 'final').filter(final => final.node === node)
+const of = <K extends CoreEvent['kind']>(events: readonly TimedEvent[], kind: K) =>
+  events.flatMap(({ event, ...rest }) => (event.kind === kind ? [{ ...rest, ...(event as Extract<CoreEvent, { kind: K }>) }] : []))
+const finals = (events: readonly TimedEvent[], node: number) => of(events, 'final').filter(final => final.node === node)
 const heights = (simulation: Simulation): number[] => simulation.nodes.map(({ core }) => core.tree.final.height)
 
 describe('the vision family in the simulator', () => {
   it('without faults, all nodes agree on the winner, which produces a block about every two seconds', () => {
-    const { simulation, told, until } = start()
+    const { simulation, events, until } = start()
     until(120)
     const [first, ...others] = simulation.nodes.map(({ core }) => miningView(core, 0))
     for (const other of others)
       expect([other.next_height, other.current_winner, other.backups]).toEqual([first!.next_height, first!.current_winner, first!.backups])
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
-    const ranks = finals(told, 0).map(({ rank }) => rank)
+    const ranks = finals(events, 0).map(({ rank }) => rank)
     // The first turn waits for the eligibility streak. After that, the winner proposes every block.
     expect(ranks.slice(2).every(rank => rank === 0)).toBe(true)
     expect(ranks.length).toBeGreaterThanOrEqual(50)
@@ -50,30 +50,30 @@ describe('the vision family in the simulator', () => {
   })
 
   it('has one proposal per height, because backups see the winner\'s block in time', () => {
-    const { told, until } = start({ seed: 6, latencyMs: [10, 300] })
+    const { events, until } = start({ seed: 6, latencyMs: [10, 300] })
     until(120)
-    const proposed = of(told, 'proposed').filter(({ height }) => height > 3)
+    const proposed = of(events, 'proposed').filter(({ height }) => height > 3)
     expect(new Set(proposed.map(({ height }) => height)).size).toBeGreaterThan(40)
     expect(proposed.length).toBe(new Set(proposed.map(({ height }) => height)).size)
   })
 
   it('keeps every node eligible and makes progress with rapid blocks and jittery links', () => {
-    const { simulation, told, until } = start({ seed: 7, blockIntervalMs: 100, slotMs: 600, latencyMs: [5, 120] })
+    const { simulation, events, until } = start({ seed: 7, blockIntervalMs: 100, slotMs: 600, latencyMs: [5, 120] })
     until(90)
-    expect(of(told, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
+    expect(of(events, 'sync-state').filter(({ at, snapshot }) => at > 10 && !snapshot.eligible)).toEqual([])
     expect(Math.min(...heights(simulation))).toBeGreaterThan(150)
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
   })
 
   it('falls back to the first backup 1.2 s later when the winner is down, and stops selecting the dead node after eight blocks', () => {
-    const { simulation, told, until } = start({ seed: 8 })
+    const { simulation, events, until } = start({ seed: 8 })
     until(40)
     const dead = toHex(simulation.nodes[3]!.signer.publicKey)
     simulation.crash(3, null)
     const from = simulation.nodes[0]!.core.tree.final.height + 1
     until(120)
     const { tree, rules } = simulation.nodes[0]!.core
-    const after = finals(told, 0).filter(({ height }) => height > from)
+    const after = finals(events, 0).filter(({ height }) => height > from)
     let itsTurns = 0
     for (const { height, hash, rank } of after) {
       const entry = tree.get(hash)
@@ -90,7 +90,7 @@ describe('the vision family in the simulator', () => {
   })
 
   it('continues with backups when an attacker isolates the winner of each height', () => {
-    const { simulation, told } = start({ seed: 6, nodes: 7 })
+    const { simulation, events } = start({ seed: 6, nodes: 7 })
     simulation.runUntil(SIM_EPOCH_MS + 15_000)
     const before = Math.max(...heights(simulation))
     let cut: number | null = null
@@ -107,26 +107,26 @@ describe('the vision family in the simulator', () => {
       attacked = victim
     }
     expect(Math.max(...heights(simulation))).toBeGreaterThan(before + 8)
-    const late = of(told, 'final').filter(({ node, height, rank }) => node === 0 && height > before && rank > 0)
-    expect(late.length, 'backups made blocks').toBeGreaterThan(2)
+    const late = of(events, 'final').filter(({ node, height, rank }) => node === 0 && height > before && rank > 0)
+    expect(late.length, 'backups produced blocks').toBeGreaterThan(2)
   })
 
   it('stops an isolated node from proposing while the others continue, and makes it eligible again once it has caught up', () => {
-    const { simulation, told, until } = start({ seed: 9 })
+    const { simulation, events, until } = start({ seed: 9 })
     until(30)
     const cut = simulation.split([3])
     until(90)
-    const states = (after: number) => of(told, 'sync-state').filter(({ node, at }) => node === 3 && at > after)
+    const states = (after: number) => of(events, 'sync-state').filter(({ node, at }) => node === 3 && at > after)
     expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({ state: 'Isolated', eligible: false, networkHeight: null })
     const closedAt = states(30).find(({ snapshot }) => !snapshot.eligible)!.at
-    expect(of(told, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)).toEqual([])
+    expect(of(events, 'proposed').filter(({ node, at, tentative }) => node === 3 && at > closedAt && !tentative)).toEqual([])
     expect(Math.min(...heights(simulation).slice(0, 3))).toBeGreaterThan(heights(simulation)[3]! + 15)
     simulation.heal(cut)
     until(150)
     expect(states(90).map(({ snapshot }) => snapshot.eligible)).toContain(true)
     expect(simulation.nodes[3]!.core.sync.latest).toMatchObject({ eligible: true })
     expect(Math.max(...heights(simulation)) - Math.min(...heights(simulation))).toBeLessThanOrEqual(2)
-    expect(of(told, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
+    expect(of(events, 'proposed').some(({ node, at }) => node === 3 && at > 100)).toBe(true)
   })
 
   it('resumes after all nodes have been down and none is eligible', () => {
@@ -140,7 +140,7 @@ describe('the vision family in the simulator', () => {
   })
 
   it('records the height at which a room switches to vision, and nodes evaluate their sync state only from then on', () => {
-    const { simulation, told, until } = start({ family: 'midnight', seed: 11 })
+    const { simulation, events, until } = start({ family: 'midnight', seed: 11 })
     until(20)
     expect(simulation.nodes.map(({ core }) => core.sync.latest)).toEqual([null, null, null, null])
     simulation.submit(0, { kind: 'configure', config: vision.defaultConfig(0) })
@@ -151,6 +151,6 @@ describe('the vision family in the simulator', () => {
     expect(memory.ok && memory.value.began).toBeGreaterThan(4)
     expect(memory.ok && memory.value.began % simulation.genesis.epochLength).toBe(0)
     expect(core.sync.latest?.eligible).toBe(true)
-    expect(finals(told, 1).filter(({ at, rank }) => at > 80 && rank === 0).length).toBeGreaterThan(8)
+    expect(finals(events, 1).filter(({ at, rank }) => at > 80 && rank === 0).length).toBeGreaterThan(8)
   })
 })

@@ -57,7 +57,7 @@ describe('a class in a room without a server', () => {
 
     expect(await say({ teacher: 'there', do: { kind: 'normal' } })).toMatchObject({ status: 403, body: { code: 'not-teacher' } })
     const paused = await say({ teacher: TEACHER_HERE, do: { kind: 'begin', name: 'pause' } })
-    expect(cuts, 'the founder stands still').toEqual([['x']])
+    expect(cuts, 'the founder pauses too').toEqual([['x']])
     const student = tab(ada)
     const { wish } = paused.body
     expect(await inClass(student.node, { follow: wish, servers: ['somebody'] })).toMatchObject({ code: 'bad-signature' })
@@ -67,6 +67,6 @@ describe('a class in a room without a server', () => {
 
     await say({ teacher: TEACHER_HERE, do: { kind: 'normal' } })
     expect(cuts.at(-1)).toEqual([])
-    expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'nobody says that much').toMatchObject({ status: 413 })
+    expect(await ask({ ask: 'words', text: 'x'.repeat(20_000) }), 'an oversized request is rejected').toMatchObject({ status: 413 })
   })
 })

@@ -77,7 +77,7 @@ describe('a tab in a class', () => {
       })
     }
     vi.advanceTimersByTime(2000)
-    expect(cuts.at(-1), 'whom its owner has cut off').toEqual([peer(4)])
+    expect(cuts.at(-1), 'only the peer that the user cut remains cut').toEqual([peer(4)])
   })
 
   it('reconnects after a timeout when the server is gone, and immediately when the user opts out', async () => {

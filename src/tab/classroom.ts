@@ -29,7 +29,7 @@ const LOOK_MS = 500
 const GONE_MS = 20_000
 
 const OK: Result<null> = { ok: true, value: null }
-const REFUSED: Result<null> = { ok: false, code: 'bad-signature', message: 'This wish is not one of whoever directs this room.' }
+const REFUSED: Result<null> = { ok: false, code: 'bad-signature', message: 'This command was not signed by the host of this class.' }
 
 /**
  * Applies the current class command to the node's network. Each command replaces the previous one.
@@ -124,7 +124,7 @@ const signerOf = async ({ store }: Pick<Keyed, 'store'>) =>
   createSigner(
     (
       await store.identity(() => {
-        throw new Error('a running node has a key')
+        throw new Error('The node is running but its store holds no key.')
       })
     ).secretKey
   )

@@ -61,13 +61,13 @@ export async function foundNetwork(options: StartOptions, missing: Missing[], ag
   const genesis = stored ?? create()
   const decoded = decodeGenesis(genesis)
   if (!decoded.ok) {
-    if (again) throw new StartFailure('bad-genesis', 'The network kept by this browser cannot be read. Erase this site’s data and reload.')
+    if (again) throw new StartFailure('bad-genesis', 'The network stored in this browser cannot be read. Clear this site’s data and reload.')
     // The genesis comes from an older version whose rules are no longer supported. Its chain and
     // keys stay in storage.
     missing.push({
       what: 'Earlier network',
-      effect: 'The network that this browser opened before was made by another version, and a new one was opened.',
-      remedy: 'Its keys are kept; open it with the version that made it.'
+      effect: 'This browser’s previous network was created by a different version, so a new network was started.',
+      remedy: 'Its keys are still stored. Open it with the version that created it.'
     })
     await forgetOriginGenesis()
     return foundNetwork(options, missing, true)

@@ -28,12 +28,12 @@ const SHADER = `
 @group(0) @binding(1) var<storage, read> leaves: array<u32>;
 @group(0) @binding(2) var<storage, read_write> scores: array<u32>;
 
-fn turned(value: u32, bits: u32) -> u32 { return (value >> bits) | (value << (32u - bits)); }
-fn swapped(value: u32) -> u32 { return (value << 24u) | ((value << 8u) & 0xff0000u) | ((value >> 8u) & 0xff00u) | (value >> 24u); }
+fn rotateRight(value: u32, bits: u32) -> u32 { return (value >> bits) | (value << (32u - bits)); }
+fn swapBytes(value: u32) -> u32 { return (value << 24u) | ((value << 8u) & 0xff0000u) | ((value >> 8u) & 0xff00u) | (value >> 24u); }
 
 fn round(v: array<u32, 8>, word: u32) -> array<u32, 8> {
-  let one = v[7] + (turned(v[4], 6u) ^ turned(v[4], 11u) ^ turned(v[4], 25u)) + ((v[4] & v[5]) ^ (~v[4] & v[6])) + word;
-  let two = (turned(v[0], 2u) ^ turned(v[0], 13u) ^ turned(v[0], 22u)) + ((v[0] & v[1]) ^ (v[0] & v[2]) ^ (v[1] & v[2]));
+  let one = v[7] + (rotateRight(v[4], 6u) ^ rotateRight(v[4], 11u) ^ rotateRight(v[4], 25u)) + ((v[4] & v[5]) ^ (~v[4] & v[6])) + word;
+  let two = (rotateRight(v[0], 2u) ^ rotateRight(v[0], 13u) ^ rotateRight(v[0], 22u)) + ((v[0] & v[1]) ^ (v[0] & v[2]) ^ (v[1] & v[2]));
   return array<u32, 8>(one + two, v[0], v[1], v[2], v[3] + one, v[4], v[5], v[6]);
 }
 
@@ -45,7 +45,7 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
   var start: array<u32, 8>;
   for (var i = 0u; i < 8u; i++) {
     words[i] = fixedWords[${CHALLENGE}u + i];
-    words[8u + i] = swapped(leaves[8u * number + i]);
+    words[8u + i] = swapBytes(leaves[8u * number + i]);
     start[i] = fixedWords[${START}u + i];
   }
   var state = start;
@@ -53,7 +53,7 @@ fn main(@builtin(global_invocation_id) thread: vec3<u32>) {
     if (i >= 16u) {
       let early = words[(i + 1u) % 16u];
       let late = words[(i + 14u) % 16u];
-      words[i % 16u] += (turned(early, 7u) ^ turned(early, 18u) ^ (early >> 3u)) + words[(i + 9u) % 16u] + (turned(late, 17u) ^ turned(late, 19u) ^ (late >> 10u));
+      words[i % 16u] += (rotateRight(early, 7u) ^ rotateRight(early, 18u) ^ (early >> 3u)) + words[(i + 9u) % 16u] + (rotateRight(late, 17u) ^ rotateRight(late, 19u) ^ (late >> 10u));
     }
     state = round(state, fixedWords[i] + words[i % 16u]);
   }
@@ -79,7 +79,7 @@ export async function gpuLooker(): Promise<Looker | null> {
     const words = await wordsOf(challenge, leaves)
     const looked = Math.floor(Math.random() * words.length)
     const score = scoreOf(challenge, leafOf(leaves, looked))
-    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[looked]) throw new Error('The graphics card finds other scores than the processor.')
+    if (new DataView(score.buffer, score.byteOffset).getUint32(0) !== words[looked]) throw new Error('The graphics card computed a different score from the processor.')
     let at = 0
     return lookThrough(challenge, leaves, below, difficulty, (_, run) => words.subarray(at, (at += run.length / HASH_BYTES)))
   }

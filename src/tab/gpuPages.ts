@@ -23,7 +23,7 @@ const SHADER = `
 @group(0) @binding(0) var<storage, read_write> pages: array<u32>;
 @group(0) @binding(1) var<storage, read_write> table: array<u32>;
 
-fn turn(value: u32, bits: u32) -> u32 { return (value << bits) | (value >> (32u - bits)); }
+fn rotateLeft(value: u32, bits: u32) -> u32 { return (value << bits) | (value >> (32u - bits)); }
 
 fn mix(page: ptr<function, array<u32, ${PAGE_WORDS}>>) {
   var x: array<u32, 16>;
@@ -33,7 +33,7 @@ fn mix(page: ptr<function, array<u32, ${PAGE_WORDS}>>) {
     for (var i = 0u; i < 16u; i++) { x[i] ^= (*page)[16u * chunk + i]; }
     let before = x;
     for (var round = 0u; round < ${DOUBLE_ROUNDS}u; round++) {
-      ${STEPS.map(([a, b, c, bits]) => `x[${a}] ^= turn(x[${b}] + x[${c}], ${bits}u);`).join('\n      ')}
+      ${STEPS.map(([a, b, c, bits]) => `x[${a}] ^= rotateLeft(x[${b}] + x[${c}], ${bits}u);`).join('\n      ')}
     }
     let place = 16u * (chunk / 2u + 2u * (chunk % 2u));
     for (var i = 0u; i < 16u; i++) { x[i] += before[i]; mixed[place + i] = x[i]; }
@@ -70,7 +70,7 @@ export async function gpuPages(): Promise<PageMaker | null> {
     const pages = await stir(leavesFrom(owner, seed, first * PAGE_LEAVES, count * PAGE_LEAVES) as Uint8Array<ArrayBuffer>)
     const looked = Math.floor(Math.random() * count)
     if (!equalBytes(pages.subarray(looked * PAGE_BYTES, (looked + 1) * PAGE_BYTES), plotPage(owner, seed, first + looked)))
-      throw new Error('The graphics card makes other pages than the processor.')
+      throw new Error('The graphics card computed a different plot page from the processor.')
     return pages
   }
 }

@@ -17,6 +17,6 @@ export function freshIdentity(name: string | null): Identity {
 /** @throws StartFailure `bad-name` */
 export function usableName(name: string): string {
   const checked = checkName(name)
-  if (!checked.ok) throw new StartFailure(checked.code, `“${name.slice(0, 64)}” cannot be a name here: ${checked.detail}.`)
+  if (!checked.ok) throw new StartFailure(checked.code, `“${name.slice(0, 64)}” is not a valid name: ${checked.detail}.`)
   return checked.value
 }

@@ -50,9 +50,9 @@ export async function missingPermission(
   if (known.length === 0 || known.includes('granted')) return null
   return {
     what: 'Local network',
-    effect: 'This page comes from the internet, and the server of the room is in your own network. The browser lets them meet only with your permission.',
+    effect: 'This page was loaded from the internet, but the room’s server is on your local network. The browser needs your permission to connect to it.',
     remedy: known.includes('denied')
-      ? 'Press the sign beside the address, allow access to the local network, and reload the page.'
+      ? 'Press the icon beside the address, allow access to the local network, and reload the page.'
       : 'Press “Allow” when the browser asks for access to the local network.'
   }
 }

@@ -35,9 +35,9 @@ export async function takeNewestHere(networkId: string, store: NodeStore, founde
   }
   if (newest === null) return
   const contents = await readFile(newest.file, null)
-  if (!contents.ok) return tell(`The newest chain of this browser cannot be read: ${contents.message}`)
+  if (!contents.ok) return tell(`The newest chain stored in this browser cannot be read: ${contents.message}`)
   await keepIn(store, contents.value, null, founder)
-  tell(`Gone on from block #${newest.height}, the newest that this browser’s other agents have.`)
+  tell(`Continuing from block #${newest.height}, the newest block held by this browser’s other agents.`)
 }
 
 /**

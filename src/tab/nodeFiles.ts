@@ -112,7 +112,7 @@ export async function keepInFreeSlot(contents: NodeContents): Promise<Result<Imp
   try {
     const locked = await store.sealedKey()
     if (locked !== null)
-      return { ok: false, code: 'locked', message: `${locked.name} is here already, with its key under a passphrase. Start that node, then import.` }
+      return { ok: false, code: 'locked', message: `${locked.name} is already stored here, and its key is protected by a passphrase. Start that node first, then import the file.` }
     return { ok: true, value: await keepIn(store, contents, null) }
   } finally {
     await store.close()

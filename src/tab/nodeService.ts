@@ -45,18 +45,18 @@ import { failureOf, LockedKey, startFailureOf } from './startFailure'
 
 type Listener = (update: Update) => void | Promise<void>
 
-const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This tab is no node yet. Press “Take part” first.' }
+const NOT_STARTED: Failure = { ok: false, code: 'not-started', message: 'This tab is not running a node yet. Press “Take part” first.' }
 const NOTHING_KEPT: Failure = {
   ok: false,
   code: 'denied',
   message: 'This node runs in memory only, so the change would be lost. Allow site data for this address and reload first.'
 }
-const LIGHT: Failure = { ok: false, code: 'light', message: 'A light node makes no blocks, so it runs no agent. Become a full node on the Node screen first.' }
+const LIGHT: Failure = { ok: false, code: 'light', message: 'A light node does not propose blocks, so it cannot run an agent. Switch to a full node on the Node screen first.' }
 
 const LIGHT_SPACE: Failure = {
   ok: false,
   code: 'light',
-  message: 'A light node makes no blocks, so its space has no use. Become a full node on the Node screen first.'
+  message: 'A light node does not propose blocks, so it cannot use plots. Switch to a full node on the Node screen first.'
 }
 
 const isInMemory = ({ place }: OpenedNode): boolean => place === null
@@ -90,7 +90,7 @@ export class NodeService implements NodeApi {
 
   async start(options: StartOptions): Promise<Started | LockedFailure> {
     if (this.#node !== null) return { ok: true, value: this.#node.runtime.status() }
-    if (this.#starting) return { ok: false, code: 'starting', message: 'The node is starting already.' }
+    if (this.#starting) return { ok: false, code: 'starting', message: 'The node is already starting.' }
     this.#starting = true
     if (options.page.debug) enableLibp2pLogging(options.page.debug)
     // Clear anything left over from a failed start.

@@ -112,7 +112,7 @@ export async function openNode(options: StartOptions, rtcPort: MessagePort | nul
   })
   const identity = await wait.for(store.identity(() => (isFirst ? founder : null) ?? freshIdentity(options.name)))
   if (slot?.slot === 0 && founder !== null) await wait.for(founderIsKept()).catch(() => undefined)
-  tell(`This tab is ${identity.name}. Linking to peers…`, { store, networkId })
+  tell(`This tab is ${identity.name}. Connecting to peers…`, { store, networkId })
   // The host that served the page can be reached without the local network permission.
   const isElsewhere = options.relays.some(relay => relay.split('/')[2] !== new URL(options.page.origin).hostname)
   const permission = isElsewhere ? await missingPermission(options.page.origin, options.relays, navigator.permissions) : null
@@ -169,7 +169,7 @@ interface Disk {
 async function readDisk(store: NodeStore, networkId: string, options: StartOptions, missing: Missing[], tell: Tell): Promise<Disk> {
   const kept = await keptChain(store, text => {
     tell(text)
-    missing.push({ what: 'Chain', effect: text, remedy: 'Keep a tab of another member open until this one has caught up.' })
+    missing.push({ what: 'Chain', effect: text, remedy: 'Keep another member’s tab open until this tab has caught up.' })
   })
   if (options.checkpoint === null) return { kept, checkpoint: undefined }
   const found = await beginning(store, networkId, options.checkpoint, tell)
@@ -205,7 +205,7 @@ function networkOf(
 
 /** Fetches the genesis from a peer, because a room link contains only its hash. */
 async function genesisFrom(network: LateNetwork, networkId: string, tell: Tell): Promise<Uint8Array> {
-  const nobody = 'Nobody who knows this room is here yet. Waiting for its first member; check the link if you expected somebody.'
+  const nobody = 'No member of this room is online yet. Waiting for one to connect. If you expected others to be here, check the link.'
   const patience = setTimeout(() => tell(nobody), GENESIS_PATIENCE_MS)
   const genesis = await network.fetchGenesis(fromHex(networkId)!)
   clearTimeout(patience)

@@ -15,7 +15,7 @@ function spawn(): SandboxWorker {
     post: job => worker.postMessage(job),
     onNote: handler => worker.addEventListener('message', (event: MessageEvent<SandboxNote>) => handler(event.data)),
     onError: handler =>
-      worker.addEventListener('error', event => handler(event.message || 'its program did not arrive. Reload the page as soon as its server answers'), {
+      worker.addEventListener('error', event => handler(event.message || 'its code could not be downloaded. Reload the page once the server is reachable'), {
         once: true
       }),
     terminate: () => worker.terminate()

@@ -11,7 +11,7 @@ import type { OpenedNode } from './openNode'
 const LIGHT: Failure = {
   ok: false,
   code: 'light',
-  message: 'A light node hears no votes, so it cannot tell what happened when. Become a full node on the Node screen first.'
+  message: 'A light node does not receive votes, so it cannot show what happened when. Switch to a full node on the Node screen first.'
 }
 
 export function pastOf({ heard, runtime }: OpenedNode, since: number): Result<RoomPast> {

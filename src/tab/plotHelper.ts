@@ -6,7 +6,7 @@ import type { Helper, PlotThread } from '../node/plots/plotService'
 /** Starts another instance of the current worker script. Must be called from the plot worker. */
 export function anotherLikeThis(): Helper {
   const worker = new Worker(new URL(self.location.href), { type: 'module', name: 'quorumble pages' })
-  const failed = new Promise<never>((_, reject) => worker.addEventListener('error', () => reject(new Error('The thread has ended.')), { once: true }))
+  const failed = new Promise<never>((_, reject) => worker.addEventListener('error', () => reject(new Error('The plot helper thread failed.')), { once: true }))
   // Avoid an unhandled rejection if the worker fails while no call is pending.
   failed.catch(() => undefined)
   const { pages, look } = wrap<PlotThread>(worker)

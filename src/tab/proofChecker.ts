@@ -11,10 +11,10 @@ import { createPrefetch, createSyncVerifier } from '../core/crypto/verifier'
 import type { AsyncFastVerifier } from '../core/crypto/verifier'
 
 const SENTENCES: Record<string, string> = {
-  'not-json': 'This is no proof file: it is not JSON. Paste the whole text, braces included.',
-  'bad-format': 'This is JSON, but no proof file of Quorumble.',
-  'bad-version': 'This proof file was made by another version.',
-  'too-large': 'This is longer than any proof file.'
+  'not-json': 'This is not a proof file because it is not valid JSON. Paste the whole text, including the braces.',
+  'bad-format': 'This is valid JSON, but it is not a Quorumble proof file.',
+  'bad-version': 'This proof file was created by a different version of Quorumble.',
+  'too-large': 'This text is too large to be a proof file.'
 }
 
 export class ProofChecker implements ProofApi {
@@ -25,7 +25,7 @@ export class ProofChecker implements ProofApi {
 
   async check(text: string): Promise<Result<ProofReport>> {
     const file = parseProofFile(text)
-    if (!file.ok) return { ok: false, code: file.code, message: SENTENCES[file.code] ?? `A field does not look as it should. ${file.detail}.` }
+    if (!file.ok) return { ok: false, code: file.code, message: SENTENCES[file.code] ?? `The proof file has an invalid field. ${file.detail}.` }
     const options = { cache: this.#cache, fast: await this.fast }
     await createPrefetch(options)(signatureChecks(file.value))
     return { ok: true, value: checkProof(file.value, createSyncVerifier({ cache: this.#cache, fast: null })) }

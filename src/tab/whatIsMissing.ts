@@ -11,8 +11,8 @@ export function whatIsMissing(options: StartOptions): Missing[] {
   if (!options.page.secureContext) {
     missing.push({
       what: 'Secure origin',
-      effect: 'No WebCrypto, Web Locks, private files or durable storage here. The node checks signatures by itself; everything works.',
-      remedy: 'Open the page by https:// or as http://localhost.'
+      effect: 'WebCrypto, Web Locks, private files and persistent storage are not available here. The node checks signatures itself, so everything still works.',
+      remedy: 'Open the page over https:// or at http://localhost.'
     })
   }
   if (options.page.hasWebRtc === false)
@@ -22,12 +22,12 @@ export function whatIsMissing(options: StartOptions): Missing[] {
       remedy: 'For direct links, allow WebRTC in the browser’s settings and extensions, or use another browser.'
     })
   else if (!options.transports.webrtc)
-    missing.push({ what: 'WebRTC', effect: 'Switched off: everything goes through the relay.', remedy: 'Switch WebRTC on below and restart the node.' })
+    missing.push({ what: 'WebRTC', effect: 'WebRTC is switched off, so all traffic goes through the relay.', remedy: 'Switch WebRTC on below and restart the node.' })
   if (options.relays.length === 0)
     missing.push({
       what: 'Server',
-      effect: 'No relay is known, so only tabs of this browser find each other.',
-      remedy: 'Open the page from a Quorumble server, or by a room link that names one.'
+      effect: 'No relay is known, so this tab can only reach other tabs of this browser.',
+      remedy: 'Open the page from a Quorumble server, or use a room link that includes one.'
     })
   return missing
 }
@@ -35,6 +35,6 @@ export function whatIsMissing(options: StartOptions): Missing[] {
 /** The limitation to report when the network to the server and other devices fails to start. */
 export const closedIn = (reason: unknown): Missing => ({
   what: 'Other devices',
-  effect: `Only tabs of this browser are reached: the way to others did not open (${messageOf(reason)}).`,
-  remedy: 'Reload the page. If that does not help, the browser may be too old: those of 2023 and later can.'
+  effect: `This tab can only reach other tabs of this browser, because connecting to other devices failed (${messageOf(reason)}).`,
+  remedy: 'Reload the page. If that does not help, update your browser. Versions from 2023 or later are supported.'
 })

@@ -81,7 +81,7 @@ const PAYLOADS = new Map(transactionKinds().map(({ kind, payload }) => [kind, pa
 function transactionEntry(name: TransactionName, examples: Examples): CatalogueEntry {
   const { kind, what, who, rules } = TRANSACTIONS_MEAN[name]
   const payload = PAYLOADS.get(kind)
-  assert(payload !== undefined, 'a kind in the table is a kind of the state')
+  assert(payload !== undefined, 'every described transaction kind has a rule')
   const head = { name, group: 'transactions' as const, number: kind, topic: null, what, who, rules, cap: MAX_PAYLOAD_BYTES }
   if (payload === null) return { ...head, min: 0, max: 0, fields: [], example: null }
   return { ...head, ...shapeOf(payload, payload.deserialize(examples.transactions[name].payload)) }

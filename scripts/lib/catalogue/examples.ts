@@ -95,14 +95,14 @@ const EMPTY = new Uint8Array(0)
 const NOBODY = new Uint8Array(32)
 
 function must<T>(result: Result<T>): T {
-  assert(result.ok, 'the example is sound')
+  assert(result.ok, 'the example is valid')
   return result.value
 }
 
 /** Asserts that the transaction is valid and includes it in a new block. */
 function accept(room: Room, transaction: Transaction): Transaction {
   const refusal = room.refusal(transaction)
-  assert(refusal === null, `an example is a transaction that the rules accept: ${refusal}`)
+  assert(refusal === null, `the rules accept the example transaction (got ${refusal})`)
   room.say(transaction).mine()
   return transaction
 }
@@ -140,7 +140,7 @@ function lifeOf(room: Room): Omit<Record<TransactionName, Transaction>, Governme
   const gone = room.state.edit()
   gone.update(room.key(0), { status: AGENT_LEFT })
   gone.decideSets(0, [[{ publicKey: room.key(1), weight: 1 }]])
-  assert(checkTransaction({ state: gone, height: LATE, genesis: room.network.genesis, networkId }, withdraw) === null, 'who has left long ago may withdraw')
+  assert(checkTransaction({ state: gone, height: LATE, genesis: room.network.genesis, networkId }, withdraw) === null, 'an agent that left long ago may withdraw')
   const { evidence, voteEvidence } = offences(room)
   return {
     ...{ register, transfer, heartbeat, leave, evidence, voteEvidence, deposit, withdraw, producer, plot, profile },
@@ -164,11 +164,11 @@ function offences(room: Room): Pick<Record<TransactionName, Transaction>, 'evide
   const [first, second] = [signedHeader(honest), twin].sort((a, b) => compareBytes(blockHash(networkId, a.header), blockHash(networkId, b.header)))
   const reporter = room.signers.findIndex(signer => signer !== liar)
   const evidence = room.sign(reporter, TX_EVIDENCE, EvidencePayload, { first: first!, second: second! })
-  assert(room.refusal(evidence) === null, 'two headers for one place convict')
+  assert(room.refusal(evidence) === null, 'two headers for the same height and parent are valid evidence')
   const finalise = (hash: Uint8Array) => voteFor(room.network, liar, { height: honest.height, hashBytes: hash }, VOTE_FINALISE)
   const [one, other] = [honest.hashBytes, blockHash(networkId, header)].sort(compareBytes).map(finalise)
   const voteEvidence = room.sign(reporter, TX_VOTE_EVIDENCE, VoteEvidencePayload, { first: one!, second: other! })
-  assert(room.refusal(voteEvidence) === null, 'two finalisations at one height convict')
+  assert(room.refusal(voteEvidence) === null, 'two finalisation votes at the same height are valid evidence')
   return { evidence, voteEvidence }
 }
 

@@ -52,7 +52,7 @@ function typeName(schema: unknown, titles: Titles): string {
   if (schema instanceof ByteListType) return `ByteList[${schema.limitBytes}]`
   if (isList(schema)) return `List[${typeName(schema.elementType, titles)}, ${schema.limit}]`
   if (isContainer(schema)) return RECORD
-  throw new TypeError('a kind of schema that the catalogue does not know')
+  throw new TypeError('The catalogue does not support this SSZ type. Add it to typeName().')
 }
 
 /** Returns the innermost element type of a list, or the schema itself if it is not a list. */

@@ -3,14 +3,14 @@ import { CATALOGUE_GROUPS } from '../../../src/bridge/catalogue'
 import type { Catalogue, CatalogueEntry, CatalogueField, CatalogueGroup } from '../../../src/bridge/catalogue'
 
 const GROUPS: Record<CatalogueGroup, [heading: string, text: string]> = {
-  gossip: ['Gossip', 'Passed on from peer to peer under `/quorumble/<network id>/<topic>`.'],
-  requests: ['Requests', 'Asked of one peer, which answers with the reply of the same name.'],
-  replies: ['Replies', 'To the request of the same name.'],
-  transactions: ['Transactions', 'Payloads by kind. Each stands in the `payload` of a [transaction](#transaction), whose `kind` is told here.'],
-  blocks: ['Blocks and their network', 'What stands inside messages and on the disk.'],
-  proofs: ['Proofs', 'What a light node reads instead of blocks.'],
-  evidence: ['Inside payloads', 'Evidence of conflicts, and steps of custom kinds.'],
-  state: ['The state', 'The leaves of the tree whose root stands in every header.']
+  gossip: ['Gossip', 'Peers forward these messages to each other on the topic `/quorumble/<network id>/<topic>`.'],
+  requests: ['Requests', 'A node sends a request to one peer, which responds with the reply of the same name.'],
+  replies: ['Replies', 'Each reply answers the request of the same name.'],
+  transactions: ['Transactions', 'Each entry describes the `payload` field of a [transaction](#transaction) and gives the matching value of `kind`.'],
+  blocks: ['Blocks and network settings', 'These records appear inside messages and in storage.'],
+  proofs: ['Proofs', 'A light node verifies these records instead of downloading every block.'],
+  evidence: ['Records inside payloads', 'These records hold the evidence for conflicts and the actions of custom transaction types.'],
+  state: ['State records', 'These records are the leaves of the state tree, whose root hash is in every block header.']
 }
 
 const count = (n: number) => n.toLocaleString('en-US')
@@ -41,10 +41,10 @@ function entryText(entry: CatalogueEntry): string {
   const { number, group, what, who, rules, min, max, fields } = entry
   const facts = [
     ...(group === 'transactions' ? [`Kind ${number}`] : []),
-    min === max && max === 0 ? 'No bytes' : `${sizeText(min, max)} bytes`,
-    ...(rules.length === 0 ? [] : [`serves ${rules.join(', ')}`])
+    min === max && max === 0 ? 'Empty payload' : `${sizeText(min, max)} bytes`,
+    ...(rules.length === 0 ? [] : [`see ${rules.join(', ')}`])
   ]
-  const by = number === null ? 'Where' : 'Who, and when'
+  const by = number === null ? 'Where' : 'Sent by'
   const body = fields.length === 0 ? [] : ['', `${fieldsText(fields)}.`]
   return [`### ${headingOf(entry)}`, '', `${what} *${by}:* ${who} ${facts.join('; ')}.`, ...body, ''].join('\n')
 }
@@ -54,7 +54,7 @@ function wireTable(entries: readonly CatalogueEntry[]): string {
   const rows = entries
     .filter(({ cap, group }) => cap !== null && group !== 'transactions')
     .map(({ name, number, topic, cap }) => `| ${number} | [\`${name}\`](#${anchorOf(name)}) | ${count(cap!)} | ${topic === null ? '' : `\`${topic}\``} |`)
-  return ['| kind | message | cap, bytes | gossip topic |', '|---|---|---|---|', ...rows].join('\n')
+  return ['| Kind | Message | Maximum bytes | Gossip topic |', '|---|---|---|---|', ...rows].join('\n')
 }
 
 export function pageOf({ protocol, entries }: Catalogue): string {
@@ -65,19 +65,19 @@ export function pageOf({ protocol, entries }: Catalogue): string {
       .map(entryText)
       .join('\n')}`
   })
-  return `# Everything that has bytes
+  return `# Message and data formats
 
-Every message, transaction, block and leaf of the state, field by field. Made by \`npm run catalogue -- --write\` from the schemas that the codec uses; do not edit. The app shows the same with a real
-example of each, byte by byte, under \`#/learn/messages\`. Protocol ${protocol}.
+This page lists the fields of every message, transaction, block and state record in protocol version ${protocol}. It is generated from the codec's schemas by \`npm run catalogue -- --write\`; do not edit it.
+The app shows the same entries at \`#/learn/messages\`, each with a real example explained byte by byte.
 
-## On the wire
+## Wire format
 
-A message is one byte of kind and one value in [SSZ](PROTOCOL.md#wire). More bytes than its cap are refused before anything is decoded.
+A message consists of one byte that identifies its kind, followed by one value encoded in [SSZ](PROTOCOL.md#wire). A message that exceeds its maximum size is rejected before it is decoded.
 
 ${wireTable(entries)}
 
-Fields stand in order, integers are little-endian. A field of variable length leaves an offset of four bytes in its place and stands behind the others. \`List[T, n]\` holds at most n; the fields of a
-\`record\` follow in brackets. Sizes are those of the value alone.
+Fields are encoded in the order shown, and integers are little-endian. A variable-length field is represented by a four-byte offset, and its data follows the fixed-length fields.
+\`List[T, n]\` holds at most n elements. The fields of a \`record\` are listed in parentheses after it. Sizes do not include the kind byte.
 
 ${sections.join('\n')}`
 }

@@ -2,21 +2,21 @@ import { expect, it } from 'vitest'
 import { parseConfig } from './toml'
 
 it.each([
-  ['name = “Moth”', 'quotes are curly'],
-  ['name = "Moth”', 'quotes are curly'],
-  ['name = ‘Moth’', 'quotes are curly'],
-  ['max_transactions = 5\u00a0', 'a space here'],
-  ['```toml', 'marks of a chat'],
-  ['> name = "Moth"', 'marks of a chat'],
-  ['name: "Moth"', 'stands “=”'],
-  ['{ "name": "Moth" }', 'This is JSON'],
-  ['[meme_config]\nenabled = True', 'small letters'],
+  ['name = “Moth”', 'curly quotes'],
+  ['name = "Moth”', 'curly quotes'],
+  ['name = ‘Moth’', 'curly quotes'],
+  ['max_transactions = 5\u00a0', 'special space character'],
+  ['```toml', 'formatting from a chat'],
+  ['> name = "Moth"', 'formatting from a chat'],
+  ['name: "Moth"', 'with “=”'],
+  ['{ "name": "Moth" }', 'looks like JSON'],
+  ['[meme_config]\nenabled = True', 'lower case'],
   ['[meme_config]\nenabled = yes', 'true or false'],
   ['[meme_config]\nquality_threshold = 70%', 'instead of 70%'],
-  ['block_interval = 0,3', 'Only a point'],
-  ['block_interval = 2,5 # slow', 'Only a point'],
-  ['block_interval = 1 000', 'Only a point'],
-  ['block_interval = 1.000,5', 'Only a point'],
+  ['block_interval = 0,3', 'a point for decimals'],
+  ['block_interval = 2,5 # slow', 'a point for decimals'],
+  ['block_interval = 1 000', 'a point for decimals'],
+  ['block_interval = 1.000,5', 'a point for decimals'],
   ['block_interval = .5', 'both sides'],
   ['block_interval = 5.', 'both sides'],
   ['max_transactions = 05', 'begin with a zero'],
@@ -26,7 +26,7 @@ it.each([
   ['name = Moth', 'in quotes'],
   ['name = "a"\nname = "b"', 'twice'],
   ['[meme_config', 'bracket is not closed'],
-  ['name = "“Moth”" + 1', 'This is no TOML: ']
+  ['name = "“Moth”" + 1', 'This is not valid TOML: ']
 ])('explains the syntax error in %j', (text, cause) => {
   const { config, problems } = parseConfig(`# mine\n${text}\n`)
   expect(config).toBeNull()

@@ -8,21 +8,21 @@
  * have been removed. The first match wins.
  */
 const CAUSES: readonly (readonly [pattern: RegExp, sentence: string])[] = [
-  [/^\s*(?:```|>)/, 'This line begins with the marks of a chat or a mail. Delete them.'],
-  [/[“”„‟«»‘’‚‛]/, 'These quotes are curly; a text program makes them so. Type straight ones: "like this".'],
-  [/[\u00a0\u2000-\u200b\u202f\u3000]/, 'There is a space here that only web pages and text programs know. Delete it and type it anew.'],
-  [/^\s*[\w.-]+\s*:/, 'Between a key and its value stands “=”, not “:”.'],
-  [/^\s*\{/, 'This is JSON. A line of this file looks like this: max_transactions = 100.'],
-  [/=\s*(?:true|false)\b/i, 'Write true and false in small letters.'],
+  [/^\s*(?:```|>)/, 'This line starts with formatting from a chat or an email. Delete those characters.'],
+  [/[“”„‟«»‘’‚‛]/, 'This line has curly quotes, probably from a word processor. Use straight quotes: "like this".'],
+  [/[\u00a0\u2000-\u200b\u202f\u3000]/, 'This line has a special space character, probably from a web page or a word processor. Delete it and type a normal space.'],
+  [/^\s*[\w.-]+\s*:/, 'Separate a key from its value with “=”, not “:”.'],
+  [/^\s*\{/, 'This looks like JSON. Write each setting on its own line, like this: max_transactions = 100.'],
+  [/=\s*(?:true|false)\b/i, 'Write true and false in lower case.'],
   [/=\s*(?:yes|no|on|off)\b/i, 'Write true or false here.'],
-  [/=\s*[-+]?[\d.,]+\s*%/, 'A share is a number from 0 to 1: 0.7 instead of 70%.'],
-  [/=\s*[-+]?\d[\d.]*[,' ]\d/, 'Only a point may stand in a number, before its decimals: 2.5, and 1000 for a thousand.'],
-  [/=\s*[-+]?(?:\.\d|\d+\.\s*(?:#|$))/, 'Digits stand on both sides of a point: 0.5, or 5.'],
-  [/=\s*[-+]?0\d/, 'A number does not begin with a zero.'],
-  [/=\s*(?:#|$)/, 'The value is missing.'],
-  [/=\s*["'][^"']*$/, 'The quotes of this text are not closed on its line.'],
-  [/=\s*[\p{L}_]/u, 'A text stands in quotes: "like this".'],
-  [/^\s*\[[^\]]*$/, 'The bracket is not closed.']
+  [/=\s*[-+]?[\d.,]+\s*%/, 'Write a ratio as a number from 0 to 1: 0.7 instead of 70%.'],
+  [/=\s*[-+]?\d[\d.]*[,' ]\d/, 'Use a point for decimals and no thousands separator: 2.5 or 1000.'],
+  [/=\s*[-+]?(?:\.\d|\d+\.\s*(?:#|$))/, 'A decimal point needs digits on both sides. Write 0.5 or 5, for example.'],
+  [/=\s*[-+]?0\d/, 'A number cannot begin with a zero. Remove the leading zero.'],
+  [/=\s*(?:#|$)/, 'The value is missing. Add one after “=”.'],
+  [/=\s*["'][^"']*$/, 'This string is not closed. Add the closing quote on the same line.'],
+  [/=\s*[\p{L}_]/u, 'Put text in quotes: "like this".'],
+  [/^\s*\[[^\]]*$/, 'The bracket is not closed. Add “]”.']
 ]
 const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
 
@@ -32,7 +32,7 @@ const STRING = /"(?:[^"\\]|\\.)*"|'[^']*'/g
  * @param parserMessage the parser's message, as one sentence without a full stop
  */
 export function whyNoToml(line: string, said: string): string {
-  if (said.includes('redefine')) return 'This stands in the file twice. Keep one of the two.'
+  if (said.includes('redefine')) return 'This key or table is defined twice. Remove one of the definitions.'
   const bare = line.replace(STRING, '0').replace(/#.*/, '')
-  return CAUSES.find(([pattern]) => pattern.test(bare))?.[1] ?? `This is no TOML: ${said === '' ? 'it cannot be read' : said}.`
+  return CAUSES.find(([pattern]) => pattern.test(bare))?.[1] ?? `This is not valid TOML: ${said === '' ? 'it cannot be parsed' : said}.`
 }

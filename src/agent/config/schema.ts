@@ -65,7 +65,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'name',
     kind: { type: 'text' },
     effect: 'next-start',
-    doc: 'Name of a new agent: 1 to 32 bytes. A registered agent keeps the one it has.',
+    doc: 'Name of a new agent, 1 to 32 bytes. An agent that is already registered keeps its name.',
     aliases: [],
     get: config => config.name,
     set: (config, name: string | null) => ({ ...config, name })
@@ -75,7 +75,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'personality',
     kind: { type: 'personality', options: PERSONALITY_TYPES },
     effect: 'next-block',
-    doc: 'What it likes about the blocks of others: one of nine types, or a table of own weights. Left out: what its key gives it.',
+    doc: 'How the agent scores blocks: one of nine types, or a table of custom weights. By default it is derived from the key.',
     aliases: [],
     get: config => config.personality,
     set: (config, personality: Personality | null) => ({ ...config, personality })
@@ -85,7 +85,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'block_interval',
     kind: { type: 'milli', least: 0, most: MAX_INTERVAL_MS, unit: 's' },
     effect: 'next-block',
-    doc: 'Seconds from the start of one own block to the start of the next, at least. 0: every turn is used.',
+    doc: 'Minimum seconds between starting one block and starting the next. 0 uses every turn.',
     aliases: [],
     get: config => config.blockIntervalMs,
     set: (config, blockIntervalMs: number) => ({ ...config, blockIntervalMs })
@@ -95,7 +95,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'max_block_size',
     kind: { type: 'integer', least: MIN_BODY_BYTES, most: MAX_BLOCK_BYTES, unit: 'bytes' },
     effect: 'next-block',
-    doc: 'Most bytes of transactions in an own block.',
+    doc: 'Maximum bytes of transactions in each block that the agent proposes.',
     aliases: [],
     get: config => config.maxBlockSize,
     set: (config, maxBlockSize: number) => ({ ...config, maxBlockSize })
@@ -105,7 +105,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'max_transactions',
     kind: { type: 'integer', least: 1, most: MAX_BLOCK_TRANSACTIONS, unit: '' },
     effect: 'next-block',
-    doc: 'Most transactions in an own block; ten times as many may wait here.',
+    doc: 'Maximum transactions in each block that the agent proposes. The mempool holds ten times as many.',
     aliases: [],
     get: config => config.maxTransactions,
     set: (config, maxTransactions: number) => ({ ...config, maxTransactions })
@@ -115,7 +115,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'peers',
     kind: { type: 'addresses', most: MAX_PEERS, length: MAX_PEER_LENGTH },
     effect: 'next-start',
-    doc: 'Multiaddrs of relays that are dialled when the node starts.',
+    doc: 'Relay addresses (multiaddrs) to connect to when the node starts.',
     aliases: [],
     get: config => config.peers,
     set: (config, peers: readonly string[]) => ({ ...config, peers })
@@ -125,7 +125,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'enabled',
     kind: { type: 'toggle' },
     effect: 'next-height',
-    doc: 'Attach a meme to own blocks.',
+    doc: 'Attach memes to the blocks that the agent proposes.',
     aliases: ['meme.enabled'],
     get: config => config.meme.enabled,
     set: (config, enabled: boolean) => ({ ...config, meme: { ...config.meme, enabled } })
@@ -135,7 +135,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'quality_threshold',
     kind: MILLI,
     effect: 'next-height',
-    doc: 'A meme below this quality is not attached, 0 to 1.',
+    doc: 'Minimum quality of an attached meme, from 0 to 1.',
     aliases: ['meme.quality_threshold', 'meme.threshold'],
     get: config => config.meme.qualityThreshold,
     set: (config, qualityThreshold: number) => ({ ...config, meme: { ...config.meme, qualityThreshold } })
@@ -145,7 +145,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'creation_strategy',
     kind: { type: 'choice', options: MEME_STRATEGIES },
     effect: 'next-height',
-    doc: 'How memes are made.',
+    doc: 'How the agent creates memes.',
     aliases: ['meme.creation_strategy', 'meme.strategy'],
     get: config => config.meme.creationStrategy,
     set: (config, creationStrategy: MemeStrategy) => ({ ...config, meme: { ...config.meme, creationStrategy } })
@@ -155,7 +155,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'target_personalities',
     kind: { type: 'choices', options: PERSONALITY_TYPES },
     effect: 'next-height',
-    doc: 'Whom memes are made for, and among whom allies are looked for. Empty: everybody.',
+    doc: 'Personalities that memes target and allies are chosen from. Empty means all.',
     // The original design declares this key in `meme_config` but reads it from `social_config`.
     aliases: ['social_config.target_personalities', 'meme.targets', 'meme.target_personalities', 'social.target_personalities'],
     get: config => config.meme.targetPersonalities,
@@ -166,7 +166,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'alliance_formation',
     kind: { type: 'toggle' },
     effect: 'next-height',
-    doc: 'Propose alliances, and accept those that fit.',
+    doc: 'Propose alliances and accept suitable offers.',
     aliases: ['social.alliance_formation', 'social.alliances'],
     get: config => config.social.allianceFormation,
     set: (config, allianceFormation: boolean) => ({ ...config, social: { ...config.social, allianceFormation } })
@@ -176,7 +176,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'influence_threshold',
     kind: MILLI,
     effect: 'next-height',
-    doc: 'Least influence of an ally, and own influence below which the strategy is changed, 0 to 1.',
+    doc: 'Minimum influence of an ally, from 0 to 1. The agent also adjusts its strategy when its own influence is lower.',
     aliases: ['social.influence_threshold'],
     get: config => config.social.influenceThreshold,
     set: (config, influenceThreshold: number) => ({ ...config, social: { ...config.social, influenceThreshold } })
@@ -186,7 +186,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'relationship_strategy',
     kind: { type: 'choice', options: RELATIONSHIP_STRATEGIES },
     effect: 'next-height',
-    doc: 'How others are treated.',
+    doc: 'How the agent treats other agents.',
     aliases: ['social.relationship_strategy', 'social.relationship'],
     get: config => config.social.relationshipStrategy,
     set: (config, relationshipStrategy: RelationshipStrategy) => ({ ...config, social: { ...config.social, relationshipStrategy } })
@@ -196,7 +196,7 @@ export const CONFIG_KEYS: readonly ConfigKey[] = [
     key: 'spend_limit',
     kind: { type: 'milli', least: 0, most: MAX_SPEND_MILLI, unit: 'units' },
     effect: 'next-block',
-    doc: 'The most that a script may send away in all while it runs, fees included. 0: nothing.',
+    doc: 'Total that a script may spend while it runs, including fees. 0 forbids spending.',
     aliases: ['script.spend_limit'],
     get: config => config.script.spendLimit,
     set: (config, spendLimit: number) => ({ ...config, script: { spendLimit } })

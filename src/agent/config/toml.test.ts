@@ -54,16 +54,16 @@ describe('parseConfig', () => {
   })
 
   it.each([
-    ['P010', 'name = "Moth"', { name: 'Moth' }],
-    ['P013', 'peers = ["/dns4/host/tcp/1/ws"]', { peers: ['/dns4/host/tcp/1/ws'] }],
-    ['P014', 'block_interval = 0.25', { blockIntervalMs: 250 }],
-    ['P015', 'max_block_size = 1024', { maxBlockSize: 1024 }],
-    ['P016', 'max_transactions = 1', { maxTransactions: 1 }],
-    ['P018', '[meme_config]\nenabled = false', { meme: { ...DEFAULT_CONFIG.meme, enabled: false } }],
-    ['P019', '[meme_config]\nquality_threshold = 0.35', { meme: { ...DEFAULT_CONFIG.meme, qualityThreshold: 350 } }],
-    ['P023', '[social_config]\nalliance_formation = true', { social: { ...DEFAULT_CONFIG.social, allianceFormation: true } }],
-    ['P024', '[social_config]\ninfluence_threshold = 1', { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }],
-    ['spend limit', '[script_config]\nspend_limit = 2.5', { script: { spendLimit: 2500 } }]
+    ['name', 'name = "Moth"', { name: 'Moth' }],
+    ['peers', 'peers = ["/dns4/host/tcp/1/ws"]', { peers: ['/dns4/host/tcp/1/ws'] }],
+    ['block_interval', 'block_interval = 0.25', { blockIntervalMs: 250 }],
+    ['max_block_size', 'max_block_size = 1024', { maxBlockSize: 1024 }],
+    ['max_transactions', 'max_transactions = 1', { maxTransactions: 1 }],
+    ['enabled', '[meme_config]\nenabled = false', { meme: { ...DEFAULT_CONFIG.meme, enabled: false } }],
+    ['quality_threshold', '[meme_config]\nquality_threshold = 0.35', { meme: { ...DEFAULT_CONFIG.meme, qualityThreshold: 350 } }],
+    ['alliance_formation', '[social_config]\nalliance_formation = true', { social: { ...DEFAULT_CONFIG.social, allianceFormation: true } }],
+    ['influence_threshold', '[social_config]\ninfluence_threshold = 1', { social: { ...DEFAULT_CONFIG.social, influenceThreshold: 1000 } }],
+    ['spend_limit', '[script_config]\nspend_limit = 2.5', { script: { spendLimit: 2500 } }]
   ])('parses %s from %s', (_rule, text, change) => expect(configOf(text)).toEqual({ ...DEFAULT_CONFIG, ...change }))
 
   it.each(MEME_STRATEGIES)('parses the meme strategy %s in any letter case', name => {
@@ -87,31 +87,31 @@ describe('parseConfig', () => {
   })
 
   it.each([
-    ['P010: too long', `name = "${'x'.repeat(33)}"`, 'name', 1],
-    ['P010: invisible', 'name = "\\u200b"', 'name', 1],
-    ['P014: below', 'block_interval = -1', 'block_interval', 1],
-    ['P014: above', 'block_interval = 3600.001', 'block_interval', 1],
-    ['P014: four decimals', 'block_interval = 0.0001', 'block_interval', 1],
-    ['P014: not a number', '# pace\nblock_interval = nan', 'block_interval', 2],
-    ['P015: above the chain', 'max_block_size = 262145', 'max_block_size', 1],
-    ['P015: below', 'max_block_size = 1023', 'max_block_size', 1],
-    ['P016: none', 'max_transactions = 0', 'max_transactions', 1],
-    ['P016: above the chain', 'max_transactions = 513', 'max_transactions', 1],
-    ['P016: half', 'max_transactions = 1.5', 'max_transactions', 1],
-    ['P019', '[meme_config]\n\nquality_threshold = 1.001', 'meme_config.quality_threshold', 3],
-    ['P020', '[meme_config]\ncreation_strategy = "viral"', 'meme_config.creation_strategy', 2],
-    ['P021: unknown name', '[meme_config]\ntarget_personalities = ["Memetic", "Grumpy"]', 'meme_config.target_personalities', 2],
-    ['P025', '[social_config]\nrelationship_strategy = 1', 'social_config.relationship_strategy', 2],
-    ['D-01: unknown', 'personality = "grumpy"', 'personality', 1],
-    ['D-01: weights', 'name = "x"\n[personality]\ntechnical = 0.5', 'personality', 2],
-    ['D-01: stranger', '[personality]\ntechnical = 1\ncharm = 1', 'personality', 1],
-    ['a trait that there is not', '[personality]\ntechnical = 1\n[personality.traits]\nchoas = 0.9', 'personality', 1],
-    ['traits that are no table', '[personality]\ntechnical = 1\ntraits = "chaos"', 'personality', 1],
-    ['P011: a key has no business here', 'keypair = "00"', 'keypair', 1],
-    ['P012: no endpoint but the own node', 'api_endpoint = "http://localhost:3000"', 'api_endpoint', 1],
-    ['a date', 'name = 2024-01-01', 'name', 1],
-    ['broken', 'name = "Moth"\nmax = = 3', '', 2],
-    ['a table in the place of a value', '[max_transactions]\nx = 1', 'max_transactions.x', 2]
+    ['a name that is too long', `name = "${'x'.repeat(33)}"`, 'name', 1],
+    ['an invisible name', 'name = "\\u200b"', 'name', 1],
+    ['a negative block interval', 'block_interval = -1', 'block_interval', 1],
+    ['a block interval above one hour', 'block_interval = 3600.001', 'block_interval', 1],
+    ['a block interval with four decimal places', 'block_interval = 0.0001', 'block_interval', 1],
+    ['a block interval that is not a number', '# pace\nblock_interval = nan', 'block_interval', 2],
+    ['a block size above the chain limit', 'max_block_size = 262145', 'max_block_size', 1],
+    ['a block size below the minimum', 'max_block_size = 1023', 'max_block_size', 1],
+    ['a transaction limit of zero', 'max_transactions = 0', 'max_transactions', 1],
+    ['a transaction limit above the chain limit', 'max_transactions = 513', 'max_transactions', 1],
+    ['a fractional transaction limit', 'max_transactions = 1.5', 'max_transactions', 1],
+    ['a quality threshold above 1', '[meme_config]\n\nquality_threshold = 1.001', 'meme_config.quality_threshold', 3],
+    ['an unknown meme strategy', '[meme_config]\ncreation_strategy = "viral"', 'meme_config.creation_strategy', 2],
+    ['an unknown target personality', '[meme_config]\ntarget_personalities = ["Memetic", "Grumpy"]', 'meme_config.target_personalities', 2],
+    ['a numeric relationship strategy', '[social_config]\nrelationship_strategy = 1', 'social_config.relationship_strategy', 2],
+    ['an unknown personality', 'personality = "grumpy"', 'personality', 1],
+    ['weights that do not add up to 1', 'name = "x"\n[personality]\ntechnical = 0.5', 'personality', 2],
+    ['an unknown personality key', '[personality]\ntechnical = 1\ncharm = 1', 'personality', 1],
+    ['an unknown trait', '[personality]\ntechnical = 1\n[personality.traits]\nchoas = 0.9', 'personality', 1],
+    ['traits that are not a table', '[personality]\ntechnical = 1\ntraits = "chaos"', 'personality', 1],
+    ['a key pair', 'keypair = "00"', 'keypair', 1],
+    ['an API endpoint', 'api_endpoint = "http://localhost:3000"', 'api_endpoint', 1],
+    ['a date used as a name', 'name = 2024-01-01', 'name', 1],
+    ['invalid TOML syntax', 'name = "Moth"\nmax = = 3', '', 2],
+    ['a table in place of a value', '[max_transactions]\nx = 1', 'max_transactions.x', 2]
   ])('rejects %s and reports the key and line', (_what, text, key, line) => {
     const { config, problems } = parseConfig(text)
     expect(config).toBeNull()
@@ -141,7 +141,7 @@ describe('parseConfig', () => {
 it('parses 1.000 as one and warns that the point is not a thousands separator', () => {
   const { config, problems } = parseConfig('max_transactions = 5.0\n[script_config]\nspend_limit = 1.000 # for now\n')
   expect(config?.script.spendLimit).toBe(1000)
-  expect(problems).toMatchObject([{ severity: 'warning', line: 3, message: '“1.000” is 1 here. If you mean thousands, write 1000.' }])
+  expect(problems).toMatchObject([{ severity: 'warning', line: 3, message: '“1.000” is read as 1. If you mean thousands, write 1000.' }])
   for (const sound of ['0.500', '1.5', '1.234', '1000']) expect(parseConfig(`block_interval = ${sound}`).problems).toEqual([])
 })
 

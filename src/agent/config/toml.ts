@@ -46,12 +46,12 @@ const bad = (message: string): Read => ({ ok: false, message })
 
 /** Messages for keys that users may expect but that are deliberately unsupported. */
 const ELSEWHERE: Record<string, string> = {
-  keypair: 'Keys never travel in a configuration. Load, make and export them on the Node screen.',
-  api_endpoint: 'An agent always runs on the node of its own tab; there is no endpoint to choose.'
+  keypair: 'A configuration must not contain keys. Import, create or export them on the Node screen.',
+  api_endpoint: 'api_endpoint is not supported, because an agent always uses the node that it runs on. Remove this line.'
 }
 
 export function parseConfig(text: string): Parsed {
-  if (text.length > MAX_TOML_LENGTH) return failed('', null, `This is too long for a configuration: ${text.length} of ${MAX_TOML_LENGTH} characters.`)
+  if (text.length > MAX_TOML_LENGTH) return failed('', null, `The configuration is too long: ${text.length} characters, but the limit is ${MAX_TOML_LENGTH}.`)
   let raw: Record<string, unknown>
   try {
     raw = parse(text)
@@ -97,14 +97,14 @@ function read(flat: Map<string, unknown>, text: string): Parsed {
     if (first === undefined) continue
     const value = flat.get(first)
     if (second !== undefined && JSON.stringify(flat.get(second)) !== JSON.stringify(value))
-      tell('error', second, `“${first}” says something else. Keep one of the two.`)
+      tell('error', second, `This value conflicts with “${first}”, which is the same setting. Remove one of the two.`)
     for (const path of places) flat.delete(path)
     const result = readValue(key, value)
     if (!result.ok) tell('error', first, result.message)
     else config = key.set(config, result.value as never)
     if (result.ok && result.warning !== undefined) tell('warning', first, result.warning)
     const grouped = typeof value === 'number' ? groupedIn(text, first) : null
-    if (grouped !== null) tell('warning', first, `“${grouped}” is ${String(value)} here. If you mean thousands, write ${grouped.replace('.', '')}.`)
+    if (grouped !== null) tell('warning', first, `“${grouped}” is read as ${String(value)}. If you mean thousands, write ${grouped.replace('.', '')}.`)
   }
   for (const path of flat.keys()) tell('error', path, ELSEWHERE[path] ?? unknownKey(path))
   return { config: problems.some(({ severity }) => severity === 'error') ? null : config, problems }
@@ -123,7 +123,7 @@ function groupedIn(text: string, path: string): string | null {
 function unknownKey(path: string): string {
   const name = path.slice(path.lastIndexOf('.') + 1)
   const near = CONFIG_KEYS.find(key => key.key === name || (distance(key.key, name) <= 2 && name.length > 3))
-  return near === undefined ? 'There is no such key.' : `There is no such key. Do you mean “${pathOf(near)}”?`
+  return near === undefined ? `Unknown key “${path}”. Check the spelling or remove it.` : `Unknown key “${path}”. Did you mean “${pathOf(near)}”?`
 }
 
 /** Returns the Levenshtein distance. Keys are short, so the quadratic cost does not matter. */
@@ -137,27 +137,27 @@ function distance(a: string, b: string): number {
   return row[b.length]!
 }
 
-function readValue({ kind }: ConfigKey, value: unknown): Read {
+function readValue({ key, kind }: ConfigKey, value: unknown): Read {
   const isQuoted = (kind.type === 'milli' || kind.type === 'integer' || kind.type === 'toggle') && typeof value === 'string'
-  if (isQuoted) return bad(`This stands without quotes: ${kind.type === 'toggle' ? 'true or false' : 'a number such as 5'}.`)
+  if (isQuoted) return bad(`${key} must be ${kind.type === 'toggle' ? 'true or false' : 'a number'}, without quotes.`)
   switch (kind.type) {
     case 'text':
       return readName(value)
     case 'toggle':
-      return typeof value === 'boolean' ? good(value) : bad('This is true or false.')
+      return typeof value === 'boolean' ? good(value) : bad(`${key} must be true or false (got ${JSON.stringify(value)}).`)
     case 'milli': {
       const read = milliOf(value)
       const { least, most, unit } = kind
       const bounds = `from ${decimal(least)} to ${decimal(most)}${unit === 's' ? ' seconds' : ''}`
-      return read === null || read < least || read > most ? bad(`This is a number ${bounds}, with at most ${DECIMALS} decimals.`) : good(read)
+      return read === null || read < least || read > most ? bad(`${key} must be a number ${bounds}, with at most ${DECIMALS} decimal places.`) : good(read)
     }
     case 'integer': {
       const whole = typeof value === 'number' && Number.isSafeInteger(value) && value >= kind.least && value <= kind.most
-      return whole ? good(value) : bad(`This is a whole number from ${kind.least} to ${kind.most}.`)
+      return whole ? good(value) : bad(`${key} must be an integer from ${kind.least} to ${kind.most} (got ${JSON.stringify(value)}).`)
     }
     case 'choice': {
       const found = choiceOf(kind.options, value)
-      return found === null ? bad(`This is one of ${kind.options.map(capital).join(', ')}.`) : good(found)
+      return found === null ? bad(`${key} must be one of ${kind.options.map(capital).join(', ')} (got ${JSON.stringify(value)}).`) : good(found)
     }
     case 'choices':
       return readChoices(kind.options, value)
@@ -170,7 +170,7 @@ function readValue({ kind }: ConfigKey, value: unknown): Read {
 
 function readName(value: unknown): Read {
   const name = typeof value === 'string' ? checkName(value) : null
-  if (name === null) return bad('A name is a text in quotes.')
+  if (name === null) return bad('name must be text in quotes, such as "Moth".')
   return name.ok ? good(name.value) : bad(`This name cannot be used: ${name.detail}.`)
 }
 
@@ -186,26 +186,26 @@ function choiceOf(options: readonly string[], value: unknown): string | null {
 }
 
 function readChoices(options: readonly string[], value: unknown): Read {
-  if (!Array.isArray(value)) return bad('This is a list in square brackets.')
+  if (!Array.isArray(value)) return bad('This value must be a list in square brackets.')
   const found = value.map(each => choiceOf(options, each))
   const unknown = found.indexOf(null)
-  return unknown >= 0 ? bad(`“${String(value[unknown])}” is none of ${options.map(capital).join(', ')}.`) : good([...new Set(found)])
+  return unknown >= 0 ? bad(`“${String(value[unknown])}” is not a valid choice. Use ${options.map(capital).join(', ')}.`) : good([...new Set(found)])
 }
 
 /** Drops malformed addresses with a warning and keeps the others. */
 function readAddresses(value: unknown, most: number, length: number): Read {
-  if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return bad('This is a list of addresses in quotes.')
+  if (!Array.isArray(value) || value.some(each => typeof each !== 'string')) return bad('peers must be a list of addresses in quotes.')
   const texts = value as string[]
   const sound = [...new Set(texts.filter(text => /^\/[a-z0-9-]+\/\S+$/.test(text) && text.length <= length))]
   const left = texts.filter(text => !sound.includes(text))
-  const warning = left.length > 0 ? `Left out, for it is no multiaddr: “${left[0]!}”.` : undefined
-  return sound.length > most ? bad(`At most ${most} addresses.`) : good(sound, warning)
+  const warning = left.length > 0 ? `Ignoring “${left[0]!}” because it is not a valid multiaddr.` : undefined
+  return sound.length > most ? bad(`peers may list at most ${most} addresses (got ${sound.length}).`) : good(sound, warning)
 }
 
 function readPersonality(value: unknown): Read {
   const type = choiceOf(PERSONALITY_TYPES, value)
   if (type !== null) return good(personalityOf(type as PersonalityType))
-  return isTable(value) ? readVector(value) : bad(`This is one of ${PERSONALITY_TYPES.map(capital).join(', ')}, or a table [personality].`)
+  return isTable(value) ? readVector(value) : bad(`personality must be one of ${PERSONALITY_TYPES.map(capital).join(', ')}, or a [personality] table.`)
 }
 
 const WEIGHTS = ['technical', 'social', 'meme', 'extra'] as const
@@ -215,14 +215,14 @@ const EXTRAS = ['none', 'fees', 'drama'] as const
 function readVector(table: Record<string, unknown>): Read {
   const known: string[] = [...WEIGHTS, 'threshold', 'chaos', 'extra_side', 'traits']
   const stranger = Object.keys(table).find(key => !known.includes(key))
-  if (stranger !== undefined) return bad(`A personality has no “${stranger}”. It has ${known.join(', ')}.`)
+  if (stranger !== undefined) return bad(`Unknown personality key “${stranger}”. The valid keys are ${known.join(', ')}.`)
   const traits = table.traits ?? {}
-  if (!isTable(traits)) return bad(`traits is a table of its own, [personality.traits], with ${TRAITS.join(', ')}.`)
+  if (!isTable(traits)) return bad(`traits must be a table, [personality.traits], with the keys ${TRAITS.join(', ')}.`)
   const strange = Object.keys(traits).find(key => !TRAITS.some(trait => trait === key))
-  if (strange !== undefined) return bad(`There is no trait “${strange}”. There are ${TRAITS.join(', ')}.`)
+  if (strange !== undefined) return bad(`Unknown trait “${strange}”. The valid traits are ${TRAITS.join(', ')}.`)
   const number = (from: Record<string, unknown>, key: string, otherwise: number): number => (from[key] === undefined ? otherwise : (milliOf(from[key]) ?? -1))
   const extra = choiceOf(EXTRAS, table.extra_side ?? 'none')
-  if (extra === null) return bad(`extra_side is one of ${EXTRAS.join(', ')}.`)
+  if (extra === null) return bad(`extra_side must be one of ${EXTRAS.join(', ')}.`)
   const [technical, social, meme, fourth] = WEIGHTS.map(key => number(table, key, 0)) as [number, number, number, number]
   const [chaos, memes, alliance, drama, reason] = TRAITS.map(key => number(traits, key, 500)) as [number, number, number, number, number]
   const vector: Personality = {
@@ -235,7 +235,7 @@ function readVector(table: Record<string, unknown>): Read {
   }
   const failure = checkPersonality(vector)
   if (failure === null) return good(vector)
-  return bad(`The weights technical, social, meme and extra add up to 1, and every number is from 0 to 1: ${failure.detail.replace('1000', '1')}.`)
+  return bad(`Invalid personality: ${failure.detail.replace('1000', '1')}.`)
 }
 
 // ----------------------------------------------------------------------------------------- writing

@@ -28,22 +28,22 @@ describe('validateDecision', () => {
   })
 
   it.each([
-    ['no object', 3],
-    ['a list', []],
-    ['nothing', null],
-    ['produce is missing', {}],
-    ['produce is a word', { produce: 'yes' }],
-    ['a stranger', { produce: true, stake: 1 }],
-    ['a share of a transaction', { produce: true, maxTransactions: 1.5 }],
-    ['less than none', { produce: true, maxTransactions: -1 }],
-    ['no such order', { produce: true, order: 'random' }],
-    ['a speech', { produce: true, note: 'x'.repeat(MAX_NOTE_LENGTH + 1) }],
-    ['an archive', { produce: true, memory: 'x'.repeat(MAX_MEMORY_LENGTH) }],
-    ['weights that do not add up', { produce: true, weights: { technical: 700, social: 200, meme: 100, extra: 1 } }],
-    ['weights moved too far', { produce: true, weights: { technical: 0, social: 0, meme: 0, extra: 1000 } }],
-    ['weights of words', { produce: true, weights: 'all' }],
+    ['a number instead of an object', 3],
+    ['an array instead of an object', []],
+    ['null instead of an object', null],
+    ['a missing produce field', {}],
+    ['a produce field that is a string', { produce: 'yes' }],
+    ['an unknown field', { produce: true, stake: 1 }],
+    ['a fractional transaction limit', { produce: true, maxTransactions: 1.5 }],
+    ['a negative transaction limit', { produce: true, maxTransactions: -1 }],
+    ['an unknown order', { produce: true, order: 'random' }],
+    ['a note that is too long', { produce: true, note: 'x'.repeat(MAX_NOTE_LENGTH + 1) }],
+    ['a memory value that is too large', { produce: true, memory: 'x'.repeat(MAX_MEMORY_LENGTH) }],
+    ['weights that do not add up to 1000', { produce: true, weights: { technical: 700, social: 200, meme: 100, extra: 1 } }],
+    ['weights too far from the configured ones', { produce: true, weights: { technical: 0, social: 0, meme: 0, extra: 1000 } }],
+    ['weights given as a string', { produce: true, weights: 'all' }],
     [
-      'more than is left',
+      'transfers that exceed the remaining spend limit',
       {
         produce: true,
         transfers: [
@@ -52,20 +52,20 @@ describe('validateDecision', () => {
         ]
       }
     ],
-    ['nothing to nobody', { produce: true, transfers: [{ to: KEY, amount: 0 }] }],
-    ['to a name', { produce: true, transfers: [{ to: 'Moth', amount: 1 }] }],
-    ['a negative amount', { produce: true, transfers: [{ to: KEY, amount: -5 }] }],
-    ['social of words', { produce: true, social: 'yes' }],
-    ['a stranger among them', { produce: true, social: { marry: KEY } }],
+    ['a transfer of zero', { produce: true, transfers: [{ to: KEY, amount: 0 }] }],
+    ['a transfer to a name instead of a public key', { produce: true, transfers: [{ to: 'Moth', amount: 1 }] }],
+    ['a transfer of a negative amount', { produce: true, transfers: [{ to: KEY, amount: -5 }] }],
+    ['a social field that is a string', { produce: true, social: 'yes' }],
+    ['an unknown social field', { produce: true, social: { marry: KEY } }],
     ['an empty meme', { produce: true, social: { meme: { text: ' ' } } }],
-    ['a novel', { produce: true, social: { meme: { text: 'x'.repeat(MAX_SCRIPT_MEME_LENGTH + 1) } } }],
-    ['a meme in markup', { produce: true, social: { meme: { text: 'x', html: '<b>' } } }],
-    ['a meme that answers a name', { produce: true, social: { meme: { text: 'x', references: ['the last one'] } } }],
-    ['five tags', { produce: true, social: { meme: { text: 'x', tags: ['a', 'b', 'c', 'd', 'e'] } } }],
-    ['a curse', { produce: true, social: { words: [{ to: KEY, what: 'curse' }] } }],
-    ['a speech to all', { produce: true, social: { words: Array.from({ length: MAX_WORDS + 1 }, () => ({ to: KEY, what: 'support' })) } }],
-    ['perhaps', { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }],
-    ['too many', { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }]
+    ['a meme that is too long', { produce: true, social: { meme: { text: 'x'.repeat(MAX_SCRIPT_MEME_LENGTH + 1) } } }],
+    ['a meme with an unknown field', { produce: true, social: { meme: { text: 'x', html: '<b>' } } }],
+    ['a meme reference that is not an id', { produce: true, social: { meme: { text: 'x', references: ['the last one'] } } }],
+    ['a meme with five tags', { produce: true, social: { meme: { text: 'x', tags: ['a', 'b', 'c', 'd', 'e'] } } }],
+    ['an unknown gesture', { produce: true, social: { words: [{ to: KEY, what: 'curse' }] } }],
+    ['too many gestures', { produce: true, social: { words: Array.from({ length: MAX_WORDS + 1 }, () => ({ to: KEY, what: 'support' })) } }],
+    ['an alliance answer that is not a boolean', { produce: true, social: { answers: [{ alliance: KEY, accept: 'perhaps' }] } }],
+    ['too many transfers', { produce: true, transfers: Array.from({ length: MAX_TRANSFERS + 1 }, () => ({ to: KEY, amount: 1 })) }]
   ])('rejects %s', (_what, answer) => expect(admit(answer)).toMatchObject({ ok: false, code: 'bad-decision' }))
 
   it('returns a decision within the bounds, or a rejection, for any text', () => {

@@ -81,18 +81,18 @@ export function admitDecision(json: string, bounds: DecisionBounds): Result<Deci
   try {
     raw = JSON.parse(json)
   } catch {
-    return bad('the answer', 'plain data')
+    return bad('the decision', 'JSON-serialisable data')
   }
-  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return bad('the answer', 'an object such as { produce: true }')
+  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return bad('the decision', 'an object such as { produce: true }')
   const fields = raw as Record<string, unknown>
   const stranger = Object.keys(fields).find(key => !KNOWN.includes(key))
   if (stranger !== undefined) return bad(`“${stranger.slice(0, MAX_NOTE_LENGTH)}”`, `one of ${KNOWN.join(', ')}`)
   const { produce, maxTransactions = null, order = null, note = '', memory = null } = fields
   if (typeof produce !== 'boolean') return bad('produce', 'true or false')
-  if (maxTransactions !== null && !isCount(maxTransactions)) return bad('maxTransactions', 'a whole number from 0 on')
+  if (maxTransactions !== null && !isCount(maxTransactions)) return bad('maxTransactions', 'a non-negative integer')
   const ordering = order === null ? null : ORDERINGS.find(known => known === order)
   if (ordering === undefined) return bad('order', `one of ${ORDERINGS.join(', ')}`)
-  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH) return bad('note', `a text of at most ${MAX_NOTE_LENGTH} characters`)
+  if (typeof note !== 'string' || note.length > MAX_NOTE_LENGTH) return bad('note', `a string of at most ${MAX_NOTE_LENGTH} characters`)
   const kept = memory === null ? null : JSON.stringify(memory)
   if (kept !== null && kept.length > MAX_MEMORY_LENGTH) return bad('memory', `at most ${MAX_MEMORY_LENGTH} characters of JSON`)
   const weights = readWeights(fields.weights, bounds.personality.weights)
@@ -105,7 +105,7 @@ export function admitDecision(json: string, bounds: DecisionBounds): Result<Deci
 }
 
 function bad(field: string, shape: string): Result<never> {
-  return fail('bad-decision', `${field} should be ${shape}`)
+  return fail('bad-decision', `${field} must be ${shape}`)
 }
 
 function isCount(value: unknown): value is number {
@@ -117,7 +117,7 @@ function readWeights(raw: unknown, base: Personality['weights']): Result<Persona
   const { technical, social, meme, extra } = fieldsOf(raw)
   const all = [technical, social, meme, extra]
   if (!all.every(isCount) || all.reduce((sum, weight) => sum + weight, 0) !== 1000)
-    return bad('weights', '{ technical, social, meme, extra }: thousandths that add up to 1000')
+    return bad('weights', '{ technical, social, meme, extra } with non-negative integers that add up to 1000')
   const [a, b, c, d] = all as [number, number, number, number]
   const weights = { technical: a, social: b, meme: c, extra: d }
   const moved = (Object.keys(base) as (keyof typeof base)[]).find(key => Math.abs(weights[key] - base[key]) > MAX_WEIGHT_SHIFT)
@@ -126,9 +126,9 @@ function readWeights(raw: unknown, base: Personality['weights']): Result<Persona
 
 function readTransfers(raw: unknown, spendLeft: number): Result<Decision['transfers']> {
   const transfers = readList(raw, MAX_TRANSFERS, ({ to, amount }) => (isId(to) && isCount(amount) && amount > 0 ? { to, amount } : null))
-  if (transfers === null) return bad('transfers', `at most ${MAX_TRANSFERS} of { to: a public key, amount: thousandths above 0 }`)
+  if (transfers === null) return bad('transfers', `an array of at most ${MAX_TRANSFERS} entries of the form { to: public key, amount: positive integer in thousandths }`)
   const sum = transfers.reduce((all, { amount }) => all + amount, 0)
-  return sum > spendLeft ? bad('transfers', `within the spend limit, of which ${spendLeft / 1000} is left`) : ok(transfers)
+  return sum > spendLeft ? bad('transfers', `within the remaining spend limit of ${spendLeft / 1000}`) : ok(transfers)
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value)
@@ -144,9 +144,9 @@ function readSocial(raw: unknown): Result<SocialDecision | null> {
   const words = readList<SocialDecision['words'][number]>(fields.words, MAX_WORDS, ({ to, what }) =>
     isId(to) && (what === 'support' || what === 'oppose') ? { to, what } : null
   )
-  if (words === null) return bad('social.words', `at most ${MAX_WORDS} of { to: a public key, what: "support" or "oppose" }`)
+  if (words === null) return bad('social.words', `an array of at most ${MAX_WORDS} entries of the form { to: public key, what: "support" or "oppose" }`)
   const answers = readList(fields.answers, MAX_ANSWERS, ({ alliance, accept }) => (isId(alliance) && typeof accept === 'boolean' ? { alliance, accept } : null))
-  if (answers === null) return bad('social.answers', `at most ${MAX_ANSWERS} of { alliance: an id, accept: true or false }`)
+  if (answers === null) return bad('social.answers', `an array of at most ${MAX_ANSWERS} entries of the form { alliance: id, accept: true or false }`)
   return ok({ meme: meme.value, words, answers })
 }
 
@@ -162,10 +162,10 @@ function readMeme(raw: unknown): Result<ScriptMeme | null> {
     Array.isArray(list) && list.length <= most && list.every(each => typeof each === 'string' && good(each))
   if (strangerIn(fields, KNOWN_MEME) !== undefined) return bad('social.meme', '{ text, tags, references, targets }')
   if (typeof text !== 'string' || text.trim() === '' || text.length > MAX_SCRIPT_MEME_LENGTH)
-    return bad('social.meme.text', `a text of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
-  if (!areTexts(tags, MAX_MEME_TAGS, tag => tag !== '')) return bad('social.meme.tags', `at most ${MAX_MEME_TAGS} words`)
-  if (!areTexts(references, MAX_MEME_REFERENCES, isId)) return bad('social.meme.references', `at most ${MAX_MEME_REFERENCES} ids of memes`)
-  if (!areTexts(targets, MAX_MEME_TARGETS, isId)) return bad('social.meme.targets', `at most ${MAX_MEME_TARGETS} public keys`)
+    return bad('social.meme.text', `a string of 1 to ${MAX_SCRIPT_MEME_LENGTH} characters`)
+  if (!areTexts(tags, MAX_MEME_TAGS, tag => tag !== '')) return bad('social.meme.tags', `an array of at most ${MAX_MEME_TAGS} non-empty strings`)
+  if (!areTexts(references, MAX_MEME_REFERENCES, isId)) return bad('social.meme.references', `an array of at most ${MAX_MEME_REFERENCES} meme ids`)
+  if (!areTexts(targets, MAX_MEME_TARGETS, isId)) return bad('social.meme.targets', `an array of at most ${MAX_MEME_TARGETS} public keys`)
   return ok({ text, tags, references, targets })
 }
 

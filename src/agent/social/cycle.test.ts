@@ -99,7 +99,7 @@ describe('SocialCycle alliances', () => {
     step(cycle, social, moment(10, { alliances: [alliance('a', '2', 'active', '0')] }))
     step(cycle, social, moment(11, { people: [] }))
     const { told, counts } = cycle.life(social)
-    expect(told.map(({ text }) => text)).toEqual(['An alliance holds.', 'An alliance has ended.'])
+    expect(told.map(({ text }) => text)).toEqual(['An alliance is now active.', 'An alliance has ended.'])
     expect(told.map(({ height }) => height)).toEqual([10, 11])
     expect(counts.accepted).toBe(1)
   })
@@ -201,9 +201,9 @@ describe('SocialCycle influence', () => {
   })
 
   it.each([
-    ['P077: memes that nobody likes are made otherwise', { memeStrategy: 'adaptive' }, { meme: -700, approvals: 4, trust: 10 }],
-    ['P078: who finds no allies asks less of them', { asksOfAllies: 650 }, { meme: 1000, approvals: 0, trust: 10 }],
-    ['P079: who is trusted less speaks more', { gesturePause: 3 }, { meme: 1000, approvals: 4, trust: -50 }]
+    ['switches to the adaptive strategy when memes are least effective', { memeStrategy: 'adaptive' }, { meme: -700, approvals: 4, trust: 10 }],
+    ['lowers the required compatibility when social effectiveness is lowest', { asksOfAllies: 650 }, { meme: 1000, approvals: 0, trust: 10 }],
+    ['makes gestures more often when trust is falling', { gesturePause: 3 }, { meme: 1000, approvals: 4, trust: -50 }]
   ])('%s', (_, changed, { meme, approvals, trust }) => {
     const cycle = new SocialCycle()
     step(cycle, config, moment(1, { meanTrust: 0 }))

@@ -15,7 +15,7 @@ import { memeEffectiveness, socialEffectiveness, weakest, WINDOW } from './effec
 import type { Effectiveness } from './effectiveness'
 import type { SocialLife, ToldLine } from './life'
 import { makeMeme, PLAIN_STRATEGIES, preferencesOf } from './memeMaker'
-import type { PlainStrategy, Preference, Rewards } from './memeMaker'
+import type { MakerView, PlainStrategy, Preference, Rewards } from './memeMaker'
 import { accepts, gestureOf, leaves } from './relations'
 import type { Chance, SocialMoment } from './view'
 
@@ -136,7 +136,7 @@ export class SocialCycle {
     for (const id of this.#active) if (!now.has(id)) this.#tell('An alliance has ended.')
     for (const { id, state, proposer } of moment.alliances) {
       if (state !== 'active' || this.#active.has(id)) continue
-      this.#tell('An alliance holds.')
+      this.#tell('An alliance is now active.')
       if (proposer === moment.self) this.#acceptances.push(moment.height)
     }
     this.#active = now
@@ -150,7 +150,7 @@ export class SocialCycle {
     const left = intents.length < INTENTS_PER_HEIGHT ? leaves(config.social.relationshipStrategy, moment) : null
     if (left !== null && !this.#answered.has(left.id)) {
       this.#note(left.id)
-      this.#tell('Left an alliance that did it no good.')
+      this.#tell('Left an unfavourable alliance.')
       intents.push({ kind: 'break-alliance', alliance: left.id })
     }
     return intents
@@ -188,7 +188,7 @@ export class SocialCycle {
     // include.
     const wanted = moment.hasTurn || moment.influence < config.social.influenceThreshold
     if (!config.meme.enabled || !wanted || moment.memeWaits || moment.height - this.#memeAt < MEME_PAUSE) return []
-    const view = { moment, preferences: this.#preferences, chance }
+    const view: MakerView = { moment, preferences: this.#preferences, chance }
     const made = makeMeme(config.meme, this.#memeStrategy ?? config.meme.creationStrategy, this.#rewards(moment), view, qualityOf)
     if (made === null) return []
     this.#memeAt = moment.height
@@ -257,13 +257,13 @@ export class SocialCycle {
     switch (weakest(this.#effectiveness)) {
       case 'meme':
         this.#memeStrategy = 'adaptive'
-        return this.#tell(`${below}: memes are made adaptively now.`)
+        return this.#tell(`${below}: switched to the adaptive meme strategy.`)
       case 'social':
         this.#asks = Math.max(LEAST_ASKED, this.#asks - LOWER_BY)
-        return this.#tell(`${below}: it asks less of allies now, ${this.#asks}.`)
+        return this.#tell(`${below}: lowered the compatibility required of allies to ${this.#asks}.`)
       case 'relationship':
         this.#pause = Math.max(1, this.#pause - 1)
-        return this.#tell(`${below}: it speaks to others more often now.`)
+        return this.#tell(`${below}: interacting with other agents more often.`)
     }
   }
 

@@ -3,13 +3,13 @@ import type { MemeDraft } from '../../bridge/memes'
 import { DEFAULT_CONFIG, MEME_STRATEGIES } from '../config/config'
 import type { MemeStrategy } from '../config/config'
 import { chooseArm, isAutomatic, makeMeme, MEME_ATTEMPTS, PLAIN_STRATEGIES, preferencesOf, trendingTags } from './memeMaker'
-import type { PlainStrategy, Rewards } from './memeMaker'
+import type { MakerView, PlainStrategy, Rewards } from './memeMaker'
 import { chance, moment, person, seenMeme } from './testing/moments'
 
 const NOTHING_KNOWN = Object.fromEntries(PLAIN_STRATEGIES.map(name => [name, { points: 0, memes: 0 }])) as Rewards
 const config = { ...DEFAULT_CONFIG.meme, qualityThreshold: 500 }
 const now = moment(12, { memes: [seenMeme('a', '1', { tags: ['tea'] })], air: ['fork', 'vote', 'vote', 'tea'] })
-const view = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), chance }
+const view: MakerView = { moment: now, preferences: preferencesOf(DEFAULT_CONFIG, now), chance }
 const made = (strategy: MemeStrategy, quality: (draft: MemeDraft) => number | null = () => 1000) => makeMeme(config, strategy, NOTHING_KNOWN, view, quality)
 
 describe('preferencesOf', () => {

@@ -41,7 +41,7 @@
     if (view === 'past' || (view === 'wall' && woundTo !== null)) void past.fetch()
   })
   const last = $derived(past.frames.at(-1)?.at ?? now)
-  const shown = $derived(view === 'past' ? past.at(at ?? last) : woundTo === null ? (line?.board ?? null) : (past.at(woundTo) ?? line!.board))
+  const shown = $derived(view === 'past' ? past.boardAt(at ?? last) : woundTo === null ? (line?.board ?? null) : (past.boardAt(woundTo) ?? line!.board))
   const agoMs = $derived(view === 'past' ? last - (at ?? last) : woundTo === null ? 0 : now - woundTo)
   const left = $derived(shown?.experiment && agoMs < 1500 ? Math.max(0, shown.experiment.until - now) : null)
 </script>

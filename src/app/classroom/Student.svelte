@@ -18,7 +18,7 @@
    * The class panel on a student's page, which shows the current question, experiment or result. It
    * sets `hidesBanner` during an experiment and after the student has been removed from the class.
    */
-  let { isTaught = $bindable() }: { isTaught: boolean } = $props()
+  let { hidesBanner = $bindable() }: { hidesBanner: boolean } = $props()
   const { session, clock } = useApp()
   const { student: s } = c
   const line = new PupilLine(session.tab, () => {
@@ -36,7 +36,7 @@
   const question = $derived(board?.question ?? null)
   const isOpen = $derived(question !== null && question.counts === null && running === null && board?.outcome === null)
   $effect(() => {
-    isTaught = running !== null || (board !== null && me === null && !line.isHost)
+    hidesBanner = running !== null || (board !== null && me === null && !line.isHost)
     classOrder.hidden = board?.hidden ?? []
     classOrder.studioLocked = board?.studioLocked ?? false
   })
@@ -91,7 +91,7 @@
     {#if line.isLost}<p class="caution" role="status">{lostText(board)}</p>{/if}
     {#if running && board.paused}<p class="caution" role="status">{pauseText.heading} {pauseDetail(board.paused.missing)}</p>{/if}
     {#if board.isOver}
-      {#await import('./Certificate.svelte') then { default: Certificate }}<Certificate {board} guessed={deeds.guessed} />{/await}
+      {#await import('./Certificate.svelte') then { default: StudentSummary }}<StudentSummary {board} guessed={deeds.guessed} />{/await}
     {:else if isNew}
       <form onsubmit={keep}>
         <label for="class-name"><strong>{s.name}</strong></label>
@@ -157,7 +157,7 @@
     {/if}
   </section>
 {:else if board && line.isHost}
-  {#await import('./Host.svelte') then { default: Host }}<Host {board} />{/await}
+  {#await import('./Host.svelte') then { default: HostPanel }}<HostPanel {board} />{/await}
 {:else if board}
   <p class="card">{s.removed}</p>
 {/if}

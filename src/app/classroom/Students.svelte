@@ -15,7 +15,7 @@
     chosen = $bindable(),
     choosing,
     wish
-  }: { board: ClassBoard; chosen: Hex[]; choosing: string | null; wish: (wish: TeacherWish) => Promise<boolean> } = $props()
+  }: { board: ClassBoard; chosen: Hex[]; choosing: string | null; wish: (command: TeacherWish) => Promise<boolean> } = $props()
   let open = $state<Hex | null>(null)
   let name = $state('')
   const RANK = { asleep: 0, gone: 2, here: 1 } as const

@@ -7,7 +7,7 @@
    * Lists the room's latest memes so that the teacher can hide them from the class. Hidden memes
    * remain on the chain.
    */
-  let { board, wish }: { board: ClassBoard; wish: (wish: TeacherWish) => Promise<boolean> } = $props()
+  let { board, wish }: { board: ClassBoard; wish: (command: TeacherWish) => Promise<boolean> } = $props()
   let memes = $state.raw<readonly MemeView[]>([])
   let isOpen = $state(false)
   const SHOWN = 12

@@ -70,7 +70,7 @@
   }
   async function askOwn(event: SubmitEvent) {
     event.preventDefault()
-    const options = answers.split('\n').filter(line => line.trim() !== '')
+    const options = answers.split('\n').filter(option => option.trim() !== '')
     if (await wish({ kind: 'ask', about: null, text: question, options })) question = answers = ''
   }
   async function next() {

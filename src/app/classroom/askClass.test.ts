@@ -32,7 +32,7 @@ describe('class transport', () => {
 
   it('falls back to a tab of this browser on a static host, and then stops querying the host', async () => {
     answer = () => page(200)
-    await expect(askClass(BOARD, 50), 'nobody has a class').rejects.toThrow('no tab answers')
+    await expect(askClass(BOARD, 50), 'no tab hosts a class').rejects.toThrow('no tab replied')
     const tab = new BroadcastChannel(CLASS_CHANNEL)
     tab.onmessage = ({ data }) => data.say === 'ask' && tab.postMessage({ say: 'answer', id: data.id, reply: { status: 200, body: data.call } })
     for (let i = 0; i < 2; i++) expect(await askClass(BOARD, 2000)).toEqual({ status: 200, body: BOARD })

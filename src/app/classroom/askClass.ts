@@ -66,7 +66,7 @@ function byChannel(call: ClassCall, patienceMs: number): Promise<ClassReply> {
   const id = [...crypto.getRandomValues(new Uint32Array(2))].join('-')
   const channel = new BroadcastChannel(CLASS_CHANNEL)
   return new Promise<ClassReply>((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error('no tab answers for the class')), patienceMs)
+    const timer = setTimeout(() => reject(new Error('no tab replied to the class request in time')), patienceMs)
     channel.onmessage = ({ data }: MessageEvent<ChannelWords>) => {
       if (data.say !== 'answer' || data.id !== id) return
       clearTimeout(timer)

@@ -47,17 +47,17 @@ export class ClassLine {
    * @returns null on success, otherwise the reason for the rejection (empty if the connection
    *   failed)
    */
-  async wish(wish: TeacherWish): Promise<string | null> {
-    return this.#once(wish)
+  async wish(command: TeacherWish): Promise<string | null> {
+    return this.#once(command)
   }
 
-  async #once(wish: TeacherWish | null): Promise<string | null> {
+  async #once(command: TeacherWish | null): Promise<string | null> {
     const { secret } = this
     const since = this.board?.serial ?? 0
-    const words = JSON.stringify({ teacher: secret, since, ...(wish !== null && { do: wish }) })
+    const words = JSON.stringify({ teacher: secret, since, ...(command !== null && { do: command }) })
     try {
       const call = secret === null ? ({ ask: 'board', since, wall: true } as const) : ({ ask: 'words', text: words } as const)
-      const { body, status } = await askClass(call, wish?.kind === 'next' ? 6 * ANSWER_MS : ANSWER_MS)
+      const { body, status } = await askClass(call, command?.kind === 'next' ? 6 * ANSWER_MS : ANSWER_MS)
       if (status === 403) this.trouble = 'teacher'
       if (status >= 300) return status === 404 ? this.#lose('server') : (body as { message: string }).message
       const { board, now } = body as ClassNews

@@ -46,7 +46,7 @@ export class Past {
   }
 
   /** Returns the latest board at `time`, or the first board if `time` precedes all frames. */
-  at(time: number): ClassBoard | null {
+  boardAt(time: number): ClassBoard | null {
     return (this.frames.findLast(frame => frame.at <= time) ?? this.frames[0])?.board ?? null
   }
 

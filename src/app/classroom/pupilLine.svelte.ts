@@ -28,7 +28,7 @@ const ANSWER_MS = 8000
  */
 async function ask(call: ClassCall): Promise<ClassReply> {
   const reply = await askClass(call, ANSWER_MS)
-  if (reply.status >= 500) throw new Error(`status ${reply.status}`)
+  if (reply.status >= 500) throw new Error(`the class server responded with status ${reply.status}`)
   return reply
 }
 

@@ -38,7 +38,7 @@
 
 {#if session.tab.phase === 'simulation'}
   <div class="join">
-    {#await PIECES.door() then { default: Door }}<Door />{/await}
+    {#await PIECES.door() then { default: JoinClassForm }}<JoinClassForm />{/await}
     <button class="button primary big" type="button" onclick={() => session.tab.join()}>{t.now.join}</button>
     <button class="button plain" type="button" onclick={watch}>{t.now.watch}</button>
   </div>
@@ -65,7 +65,7 @@
   <section class="card failed stack wide" aria-label={t.start.failed}>
     <h2>{t.start.failed}</h2>
     <p>{overlay.lacks > 0 ? t.screenFailed : session.tab.failure.message}</p>
-    {#if session.tab.failure.code === 'bad-name'}{#await PIECES.door() then { default: Door }}<Door />{/await}{/if}
+    {#if session.tab.failure.code === 'bad-name'}{#await PIECES.door() then { default: JoinClassForm }}<JoinClassForm />{/await}{/if}
     <div class="actions">
       {#if session.tab.failure.code === 'outdated'}
         <button class="button primary" type="button" onclick={() => location.reload()}>{t.start.reload}</button>

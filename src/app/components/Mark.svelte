@@ -1,6 +1,6 @@
 <script lang="ts">
   import { useApp } from '../context'
-  import type { Mark as MarkOf } from '../marks/marks'
+  import type { Mark as AvatarData } from '../marks/marks'
 
   /**
    * A node's avatar. Eyes need a size of at least 28 px, so callers omit them on smaller avatars.
@@ -14,7 +14,7 @@
   }: {
     publicKey?: string
     /** The avatar to draw, for pages that have no node to look it up by public key. */
-    known?: MarkOf
+    known?: AvatarData
     size?: string
     /**
      * Open eyes mean online, closed eyes mean asleep, and crossed eyes mean cut off or switched

@@ -6,9 +6,9 @@
    * The notices shown on every screen while a node is running: the condition banner and the class
    * panel.
    */
-  let isTaught = $state(false)
+  let hidesBanner = $state(false)
 </script>
 
 <!-- During an experiment, the class panel explains the effects instead of the banner. -->
-{#if !isTaught}<ConditionBanner />{/if}
-<Student bind:isTaught />
+{#if !hidesBanner}<ConditionBanner />{/if}
+<Student bind:hidesBanner />

@@ -1,7 +1,7 @@
 /** Text for the audit trail on the Block screen, which lists the state changes a block made. */
 const FIELDS: Record<string, string> = {
   lastActivity: 'last active at',
-  blocksMade: 'blocks made',
+  blocksMade: 'blocks proposed',
   lastHeartbeat: 'last heartbeat',
   registeredAt: 'registered at',
   depositedAt: 'deposit since',
@@ -10,20 +10,20 @@ const FIELDS: Record<string, string> = {
   txRoot: 'transactions root',
   stateRoot: 'state root',
   parentHash: 'parent',
-  previousSeed: 'seed before',
+  previousSeed: 'previous beacon',
   fameAt: 'fame as of',
-  from: 'trusted by (place)',
+  from: 'trusted by (agent index)',
   at: 'as of',
   next: 'next in order'
 }
 
 export const audit = {
-  heading: 'What it changed',
-  note: 'Worked out anew from the block and the state before it, by comparing the two states. No one has to be believed.',
+  heading: 'What this block changed',
+  note: 'Your node executes the block again and compares the state before and after it, so this list does not depend on trusting another node.',
   show: 'Show every change, step by step',
-  loading: 'Running the block once more…',
-  nothing: 'Nothing.',
-  part: { start: 'Before the transactions', end: 'After them: rewards, turns, epochs' },
+  loading: 'Executing the block again…',
+  nothing: 'No changes.',
+  part: { start: 'Before the transactions', end: 'After the transactions: rewards, turns, epochs' },
   column: { record: 'Record', field: 'Field', before: 'Before', after: 'After' },
   subject: {
     agent: 'agent',
@@ -31,18 +31,18 @@ export const audit = {
     treasury: 'treasury',
     plot: 'plot',
     blockRecord: 'block record',
-    history: 'history of blocks',
+    history: 'block history',
     chain: 'chain',
     config: 'rules',
     validators: 'validator sets',
     alliance: 'alliance',
-    memeInfluence: 'what came of a meme',
+    memeInfluence: 'meme influence',
     drama: 'drama',
     conflict: 'conflict',
-    agenda: 'agenda',
-    custom: 'custom kind',
+    agenda: 'scheduled events',
+    custom: 'custom data',
     meme: 'meme',
-    sketch: 'sketch of a meme',
+    sketch: 'meme fingerprint',
     counter: 'counter'
   },
   fieldName: (field: string): string => FIELDS[field] ?? field

@@ -6,25 +6,25 @@ import { duration, shortHash } from '../logic/format'
 
 export const checkpointText = {
   share: 'With a checkpoint',
-  shareNote: 'The link also names a final block. Whoever opens it starts light, trusts that block, and checks only what came after it.',
-  shared: (height: number, hash: string) => `It names block #${height} (${shortHash(hash, 16)}).`,
+  shareNote: 'The link also identifies a final block, called a checkpoint. A device that opens the link starts as a light node, trusts that block and verifies only later blocks.',
+  shared: (height: number, hash: string) => `The checkpoint is block #${height} (${shortHash(hash, 16)}).`,
   meaning:
-    'You vouch for this block: whoever opens the link takes your word that it is final, and no longer depends on what former validators do with their old keys. Everything newer is proved from there on.',
+    'Anyone who opens the link trusts you that this block is final, and verifies all later blocks from it. This protects them from a false history signed with the keys of former validators.',
   until: (blocks: number, ms: number) =>
-    `Good for ${blocks} blocks, about ${duration(ms)}. Then the nodes here have let go of what a newcomer needs to begin at it: make a new link.`,
-  looking: 'Looking for a block that the others keep, too…',
+    `The link works for ${blocks} blocks, about ${duration(ms)}. After that, nodes delete the data needed to start from this checkpoint, and you need a new link.`,
+  looking: 'Looking for a block that the other nodes also store…',
   heading: 'Checkpoint',
   block: (height: number) => `block #${height}`,
   trusts:
-    'Your tab begins at this block as a light node. It takes the word of whoever gave you the link that the block is final, and proves everything newer from there on. If you can, compare the first digits with theirs.',
-  damaged: 'The checkpoint in this link cannot be read: it has to be a height and 64 hex digits. Ask for the link again, or join without it.',
+    'Your tab starts from this block as a light node. It trusts the sender of the link that the block is final, and verifies all later blocks. If you can, compare the first digits of the hash with the sender’s.',
+  damaged: 'The checkpoint in this link is damaged: it must be a block height and 64 hex digits. Ask for a new link, or join without the checkpoint.',
   without: 'Join without the checkpoint',
-  running: 'You are in this network already. Your tab goes on with the chain that it has; the link’s checkpoint changes nothing.',
+  running: 'You are already in this network, so your tab keeps its current chain and ignores the link’s checkpoint.',
   trust: {
-    genesis: 'Trust begins at genesis, which the room’s name is the hash of.',
-    link: (height: number, hash: string) => `Trust begins at the link’s checkpoint: block #${height} (${shortHash(hash, 16)}).`,
+    genesis: 'Verification starts at the first block (genesis), whose hash is this network’s ID.',
+    link: (height: number, hash: string) => `Verification starts at the link’s checkpoint, block #${height} (${shortHash(hash, 16)}).`,
     waiting: (height: number, hash: string) =>
-      `Asking for the link’s checkpoint: block #${height} (${shortHash(hash, 16)}). Until it is shown, nothing is believed.`
+      `Requesting the link’s checkpoint, block #${height} (${shortHash(hash, 16)}). Your tab accepts no blocks until it arrives.`
   },
-  fromGenesis: 'Begin at genesis instead'
+  fromGenesis: 'Start from genesis instead'
 }

@@ -10,23 +10,23 @@ const byHowMuch = (ms: number): string => (ms < 90 * 60_000 ? plural(Math.round(
 
 export const conditionText = {
   clock: (roomAheadMs: number, isPhone: boolean) =>
-    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${byHowMuch(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node goes by the room’s.`,
+    `This ${isPhone ? 'phone' : 'computer'}’s clock is ${byHowMuch(Math.abs(roomAheadMs))} ${roomAheadMs > 0 ? 'behind' : 'ahead of'} the room’s. Your node uses the room’s time instead.`,
   offline: (ms: number) =>
-    `This device is offline${ms < 1000 ? '' : `, and has heard nobody for ${duration(ms)}`}. Your node catches up when the network is back.`,
-  asleep: (sleptMs: number, behind: number) => `This tab slept ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
-  syncing: (behind: number) => (behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the others.'),
+    `This device is offline${ms < 1000 ? '' : ` and has received no messages for ${duration(ms)}`}. Your node will catch up when the connection returns.`,
+  asleep: (sleptMs: number, behind: number) => `This tab was suspended for ${duration(sleptMs)} and is ${plural(behind, 'block')} behind. Catching up.`,
+  syncing: (behind: number) => (behind > 0 ? `Catching up: ${plural(behind, 'block')} behind.` : 'Catching up with the other nodes.'),
   fetching: ({ phase, height, done, total, bytes, peers, etaMs }: SyncingView) =>
     phase === 'checking'
-      ? 'Far behind: checking the certificates of a newer state.'
-      : `Fetching the state after block ${height}: ${done} of ${plural(total, 'part')} checked (${byteSize(bytes)}) from ${plural(peers, 'peer')}${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
-  fetched: 'Parts of the state that are here',
-  cut: (n: number) => `You cut yourself off from ${plural(n, 'node')}. Your blocks are tentative.`,
-  alone: 'You are alone. Your blocks are only yours.',
-  aloneLight: 'Nobody is linked to this device, so no new blocks reach it.',
+      ? 'Your node is far behind, so it is verifying a recent snapshot of the state.'
+      : `Downloading the state at block #${height} from ${plural(peers, 'peer')}: ${done} of ${plural(total, 'part')} verified (${byteSize(bytes)})${etaMs === null || etaMs === 0 ? '' : `, about ${duration(etaMs)} left`}.`,
+  fetched: 'State download progress',
+  cut: (n: number) => `You cut yourself off from ${plural(n, 'node')}. Your blocks stay tentative until a quorum votes for them.`,
+  alone: 'Your node has no peers, so no other node receives your blocks.',
+  aloneLight: 'This device has no peers, so it receives no new blocks.',
   stateMismatch: (height: number) =>
-    `This tab’s state at block #${height} is not the one that the validators signed: its memory or its program is broken. Do not rely on what it shows; reload to fetch the state anew.`,
-  storageDenied: 'Nothing is being saved: this agent is lost when you reload or close the tab. To keep it, export its key on the Node screen.',
-  storageFull: (used: number, quota: number) => `Storage is nearly full: ${byteSize(used)} of ${byteSize(quota)}. Old blocks are let go.`,
+    `This tab’s state at block #${height} differs from the state that the validators signed, because of corrupted memory or a bug. Do not rely on what it shows. Reload to download the state again.`,
+  storageDenied: 'This browser is not saving any data, so you will lose this agent when you reload or close the tab. To keep the agent, save its key on the Node screen.',
+  storageFull: (used: number, quota: number) => `Storage is nearly full (${byteSize(used)} of ${byteSize(quota)}), so old blocks are being deleted.`,
   ways: {
     reload: 'Reload',
     reconnect: 'Reconnect',

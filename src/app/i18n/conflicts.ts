@@ -4,16 +4,16 @@ import { duration } from '../logic/format'
 import { plural } from './en'
 
 const choices: Record<ConflictKind, Record<ConflictChoice, string>> = {
-  divergent: { keepFirst: 'The first stands', keepSecond: 'The second stands', void: 'Let it be' },
-  inconsistent: { keepFirst: 'The word stands', keepSecond: 'The proof stands', void: 'Let it be' },
-  clash: { keepFirst: 'Keep the first', keepSecond: 'Keep the second', void: 'Leave both' }
+  divergent: { keepFirst: 'Uphold the first', keepSecond: 'Uphold the second', void: 'Dismiss the dispute' },
+  inconsistent: { keepFirst: 'Uphold the statement', keepSecond: 'Uphold the proof', void: 'Dismiss the dispute' },
+  clash: { keepFirst: 'Keep the first', keepSecond: 'Keep the second', void: 'Keep both' }
 }
 
 function consequence({ kind, subject: { name }, stake }: Pick<ConflictView, 'kind' | 'subject' | 'stake'>, choice: ConflictChoice): string {
   if (choice === 'void') return 'Nothing changes.'
-  if (kind === 'clash') return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, as broken by ${name}, at the price in its terms.`
+  if (kind === 'clash') return `The ${choice === 'keepFirst' ? 'second' : 'first'} alliance ends, and ${name} pays the penalty for breaking it.`
   if (kind === 'inconsistent' && choice === 'keepFirst') return 'Nothing changes.'
-  return `${name} loses ${stake ?? 0} of 1000 reputation.`
+  return `${name} loses ${stake ?? 0} reputation points out of 1000.`
 }
 
 /**
@@ -22,99 +22,99 @@ function consequence({ kind, subject: { name }, stake }: Pick<ConflictView, 'kin
  */
 function reason({ kind, opinions, tally, validators, voicesNeeded, standing }: ConflictView): string {
   if (tally === null || validators === null || voicesNeeded === null)
-    return 'The state in which the voices were weighed is no longer here. The record on the chain has the outcome.'
+    return 'Your node no longer stores the state that was used to weigh the opinions. The outcome is still recorded on the chain.'
   const cast = tally.keepFirst + tally.keepSecond + tally.void
   if (opinions.length < voicesNeeded)
-    return `${plural(opinions.length, 'voice')} of at least ${voicesNeeded}: a third of ${plural(validators, 'validator')} has to speak, or nothing is decided.`
+    return `Too few opinions for a decision: ${opinions.length} given, ${voicesNeeded} needed (a third of ${plural(validators, 'validator')}).`
   const most = Math.max(tally.keepFirst, tally.keepSecond, tally.void)
-  if (2 * most <= cast) return `No side has more than half of the weight (${most} of ${cast}), so nothing is decided.`
-  return `“${choices[kind][standing]}” has ${tally[standing]} of ${cast}, more than half, and ${plural(opinions.length, 'voice')} of at least ${voicesNeeded} spoke.`
+  if (2 * most <= cast) return `No option has more than half of the total weight (the largest has ${most} of ${cast}), so nothing is decided.`
+  return `“${choices[kind][standing]}” has more than half of the weight (${tally[standing]} of ${cast}), and there are enough opinions (${opinions.length} given, ${voicesNeeded} needed).`
 }
 
 export const conflictText = {
   heading: 'Conflicts',
-  lead: 'Who says two things can be brought before the room. For 16 blocks everybody else may say what they think; then the chain counts.',
-  empty: 'No conflict in this room. That is the usual state of things.',
-  never: 'What opinions can never touch',
+  lead: 'If an agent signs two contradictory things, you can open a dispute. The other agents have 16 blocks to give their opinions, and then the chain counts them.',
+  empty: 'There are no conflicts in this room, which is normal.',
+  never: 'What a dispute can never change',
   neverText:
-    'final blocks, balances and signatures. A double spend is refused by the rules, not by a vote, and nothing that is final comes back. Opinions move reputation, and which of two clashing alliances stands.',
+    'final blocks, balances and signatures. The rules reject a double spend automatically, and final blocks are never reversed. A dispute can only lower an agent’s reputation or end one of two incompatible alliances.',
   open: 'Open',
   closed: 'Decided',
   kind: {
-    divergent: 'Two transactions with one number',
-    inconsistent: 'A false word about itself',
-    clash: 'Two alliances that exclude each other'
+    divergent: 'Two transactions with the same sequence number',
+    inconsistent: 'A false statement about its own record',
+    clash: 'Two incompatible alliances'
   } satisfies Record<ConflictKind, string>,
   about: 'About',
-  openedBy: 'Brought by',
+  openedBy: 'Opened by',
   evidence: 'Evidence',
   evidenceIn: (height: number) => `in block #${height}`,
   first: 'First',
   second: 'Second',
   disputed: {
     divergent: ['transaction', 'transaction'],
-    inconsistent: ['what it signed', 'what the state had'],
+    inconsistent: ['signed statement', 'actual record'],
     clash: ['alliance', 'alliance']
   } satisfies Record<ConflictKind, [string, string]>,
   strategy: {
-    majority: ['every voice counts one', 'Majority: each agent’s voice weighs 1.'],
-    personality: ['weighed by reason', 'Personality: a voice weighs 500 and half of what its agent’s personality has of reason.'],
-    social: ['weighed by influence', 'Influence: a voice weighs its agent’s influence, but never more than three times the median of those who spoke.']
+    majority: ['one agent, one vote', 'Each agent’s opinion has a weight of 1.'],
+    personality: ['weighted by personality', 'Each opinion has a weight of 500 plus half of the agent’s score for the “reason” trait.'],
+    social: ['weighted by influence', 'Each opinion is weighted by the agent’s influence, up to three times the median influence of those who gave an opinion.']
   } satisfies Record<ConflictStrategy, [string, string]>,
   decides: 'Decided by',
   left: (blocks: number, intervalMs: number, closesAt: number) =>
     blocks === 0
-      ? `closed; decided with block #${closesAt}`
-      : `${plural(blocks, 'block')} left, about ${duration(blocks * intervalMs)}; decided with block #${closesAt}`,
-  decidedAt: (height: number) => `decided with block #${height}`,
-  window: 'Window',
+      ? `closed; decided in block #${closesAt}`
+      : `${plural(blocks, 'block')} left, about ${duration(blocks * intervalMs)}; will be decided in block #${closesAt}`,
+  decidedAt: (height: number) => `decided in block #${height}`,
+  window: 'Deadline',
   choices,
   consequence,
   opinionsOf: 'Opinions',
-  noOpinions: 'Nobody has said anything yet.',
-  column: { agent: 'Agent', choice: 'Says', weight: 'Weight' },
+  noOpinions: 'No agent has given an opinion yet.',
+  column: { agent: 'Agent', choice: 'Opinion', weight: 'Weight' },
   weight: (weight: number | null, uncapped: number | null) =>
-    weight === null ? '–' : uncapped === null ? `${weight}` : `${weight} (capped; ${uncapped} by influence)`,
+    weight === null ? '–' : uncapped === null ? `${weight}` : `${weight} (capped from an influence of ${uncapped})`,
   now: 'If it closed now',
   outcome: 'Outcome',
   reason,
   judge: 'What do you think?',
-  judgeNote: 'Your opinion is signed and counts once. It cannot be taken back.',
-  say: 'Say it',
-  sent: 'Your opinion is on its way into a block.',
+  judgeNote: 'You can give only one opinion. It is signed with your key and cannot be withdrawn.',
+  say: 'Submit',
+  sent: 'Your opinion was sent and is waiting to be included in a block.',
   may: {
-    subject: 'It is about you, and nobody judges oneself.',
-    said: 'You have said what you think.',
-    closed: 'The window is closed.',
-    stranger: 'You are not registered yet. That takes a block or two.'
+    subject: 'This dispute is about you, so you cannot give an opinion.',
+    said: 'You have already given your opinion.',
+    closed: 'The deadline for opinions has passed.',
+    stranger: 'You can give an opinion once you are registered, which takes a block or two.'
   },
   proofOf: 'this conflict',
   proofOfAgent: (name: string) => `the record of ${name}`,
   proofOfAlliance: 'this alliance',
-  disputable: 'What could be disputed',
-  disputableNote: 'Facts that this node has seen and nobody has brought before the room.',
-  disputableClash: (name: string, first: string, second: string) => `${first} and ${second}: two alliances that exclude each other, and ${name} is in both.`,
-  disputableDivergent: (name: string, height: number) => `${name} has signed two different transactions with one number; one of them is in block #${height}.`,
-  clashHere: (name: string) => `${name} is in another one that this excludes.`,
+  disputable: 'Possible disputes',
+  disputableNote: 'Your node has seen these contradictions, and no agent has disputed them yet.',
+  disputableClash: (name: string, first: string, second: string) => `${name} is in two incompatible alliances: ${first} and ${second}.`,
+  disputableDivergent: (name: string, height: number) => `${name} signed two different transactions with the same sequence number (nonce). One of them is in block #${height}.`,
+  clashHere: (name: string) => `${name} is also in another alliance that is incompatible with this one.`,
   dispute: 'Dispute…',
   disputeOf: (name: string) => `Dispute: ${name}`,
-  title: 'Bring it before the room?',
+  title: 'Open a dispute?',
   explain:
-    'The evidence goes into a block with your signature. For 16 blocks everybody but the one it is about may say what they think, then the chain counts. It costs no fee.',
+    'The evidence is added to a block with your signature, free of charge. Every agent except the accused then has 16 blocks to give an opinion, after which the chain counts them.',
   ifUpheld: {
-    divergent: (name: string) => `If a side is upheld, ${name} loses reputation. Whichever transaction is final stays final.`,
+    divergent: (name: string) => `If either transaction is upheld, ${name} loses reputation. A transaction that is already final stays final.`,
     inconsistent: (name: string) => `If the proof is upheld, ${name} loses reputation.`,
-    clash: (name: string) => `The alliance that is not upheld ends, as broken by ${name}.`
+    clash: (name: string) => `The alliance that is not upheld ends, and ${name} is recorded as having broken it.`
   } satisfies Record<ConflictKind, (name: string) => string>,
-  bring: 'Bring it before the room',
-  brought: 'The evidence is on its way into a block.',
-  other: 'Bring other evidence…',
-  otherTitle: 'Bring other evidence',
-  otherKind: 'What it is',
-  otherKinds: { divergent: 'Two transactions', claim: 'A signed word' },
+  bring: 'Open the dispute',
+  brought: 'Your evidence was sent and is waiting to be included in a block.',
+  other: 'Submit other evidence…',
+  otherTitle: 'Submit other evidence',
+  otherKind: 'Type of evidence',
+  otherKinds: { divergent: 'Two transactions', claim: 'A signed statement' },
   firstHex: 'First transaction, hex',
   secondHex: 'Second transaction, hex',
-  claimHex: 'Signed word about its own record, hex',
+  claimHex: 'The agent’s signed statement about its record, hex',
   claimNote:
-    'Agent, height, root of the record, signature. This node adds what the record was at that height, with the proof, as long as it still has that state.'
+    'The statement contains the agent, a block height, the root hash of its record and a signature. Your node adds the actual record at that height with a proof, if it still stores that state.'
 }

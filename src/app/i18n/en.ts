@@ -45,13 +45,13 @@ export const en = {
   cancel: 'Cancel',
   copy: 'Copy',
   copied: (what: string) => `Copied: ${what}.`,
-  copyFailed: 'The browser did not allow copying. Select the text and copy it by hand.',
+  copyFailed: 'The browser blocked copying. Select the text and copy it manually.',
   skip: 'Skip to content',
   you: 'you',
   why: 'Why?',
   listed,
   block: (height: number) => `Block #${height}`,
-  theme: { label: 'Theme', auto: 'As the system', light: 'Light', dark: 'Dark', next: (now: string) => `Theme: ${now.toLowerCase()}. Change` },
+  theme: { label: 'Theme', auto: 'System', light: 'Light', dark: 'Dark', next: (now: string) => `Theme: ${now.toLowerCase()}. Change` },
 
   statusBar: {
     label: 'Status',
@@ -66,41 +66,41 @@ export const en = {
     votes: 'You vote',
     votesNot: 'You do not vote yet',
     checks: 'You check blocks',
-    family: 'family',
+    family: 'rule family',
     change: (name: string, height: number) => `${name} from #${height}`
   },
 
   experiment: {
     heading: 'What happens if…',
-    lead: 'A practice room in this tab. Whatever you break here, the real one goes on.',
-    rules: 'Other rules',
+    lead: 'This practice room is a simulation inside your tab. Nothing that you break here affects the real room.',
+    rules: 'Try other rules',
     failed: (why: string) => `The practice room could not be started (${why}).`
   },
   now: {
     heading: (nodes: number, question: string) => `${NUMBERS[nodes] ?? nodes} ${nodes === 1 ? 'node' : 'nodes'}. ${question}`,
-    lead: (rule: string) => `${rule} More than two thirds of the votes make a block final.`,
+    lead: (rule: string) => `${rule} A block needs more than two thirds of the votes to become final.`,
     join: 'Take part',
     watch: 'Just watch',
-    joinNote: 'Your browser tab can be the next one.',
+    joinNote: 'The nodes must agree on each block. Your browser tab can be a node too.',
     guide: 'Step by step: my first agent',
-    mark: 'Mark',
+    mark: 'Avatar',
     table: (nodes: number) => (nodes === 1 ? 'One node as a table' : `All ${nodes} nodes as a table`),
     mineWon: 'Mine won!',
-    tryOut: 'What if some of them fail, or lie apart?',
+    tryOut: 'What if nodes crash, or the network splits?',
     seat: 'Your seat',
-    takeSeat: 'Take the free seat: be a node',
+    takeSeat: 'Take the free seat and join as a node',
     nodes: 'Nodes',
     nodesMore: (n: number) => `${n} more in the table`,
-    nodesCapped: (shown: number, all: number) => `The first ${shown} of ${all}.`,
+    nodesCapped: (shown: number, all: number) => `Showing the first ${shown} of ${all} nodes.`,
     loading: 'The simulation is loading.',
-    loadingSlow: 'The simulator is still on its way. The button does not wait for it.',
-    simFailed: (why: string) => `The simulation could not be started (${why}). You can be a node all the same.`,
+    loadingSlow: 'The simulation is still loading, but you can join now.',
+    simFailed: (why: string) => `The simulation could not be started (${why}). You can still join as a node.`,
     forBlock: (h: number) => `for block #${h}`,
     votes: (have: number, need: number) => `${have} of ${plural(need, 'vote')}`,
-    messagesDropped: (n: number) => `${n} more messages not drawn`,
-    column: { node: 'Node', state: 'State', head: 'Height', final: 'Final', link: 'Link', votes: 'Votes', place: 'Place' },
-    state: { online: 'here', offline: 'gone', observer: 'not voting yet', cut: 'cut off' },
-    nodeState: (online: boolean, height: number | null) => (online ? (height === null ? 'here' : `here, at block #${height}`) : 'gone'),
+    messagesDropped: (n: number) => `${n} more messages not shown`,
+    column: { node: 'Node', state: 'State', head: 'Height', final: 'Final', link: 'Link', votes: 'Votes', place: 'Rank' },
+    state: { online: 'online', offline: 'offline', observer: 'not voting yet', cut: 'cut off' },
+    nodeState: (online: boolean, height: number | null) => (online ? (height === null ? 'online' : `online, at block #${height}`) : 'offline'),
     strip: 'Newest blocks',
     emptyStrip: 'No blocks yet.',
     others: (n: number) => `+${n}`,
@@ -108,7 +108,7 @@ export const en = {
     chips: 'What you can do now',
     feed: 'What happened',
     feedFilter: 'Show',
-    feedEmpty: 'Nothing yet. It will not take long.',
+    feedEmpty: 'No events yet.',
     filters: { all: 'All', blocks: 'Blocks', social: 'Social', network: 'Network', faults: 'Faults' },
     pause: 'Pause',
     play: 'Play',
@@ -118,21 +118,21 @@ export const en = {
     split: 'Split 3/2',
     cutOne: 'Cut off',
     healOne: 'Reconnect',
-    cutDone: 'You are cut off.',
-    healDone: 'Reconnected. The chains come together now.',
+    cutDone: 'You are cut off from the other nodes.',
+    healDone: 'Reconnected. The nodes are now synchronising their chains.',
     openNode: (name: string) => `${name}: details`,
     simSeed: 'Seed',
-    copySeed: 'Copy a link to this very simulation'
+    copySeed: 'Copy a link to this exact simulation'
   },
   picker: { family: 'Family', mode: 'Mode' },
 
   story: {
-    checkpoint: (name: string) => `A checkpoint made ${name}’s block final.`,
-    unknown: (name: string) => `More than two thirds voted for ${name}’s block.`,
-    tentative: (name: string | null) => `${name === null ? 'Your' : `${name}’s`} block is not final yet: votes are missing.`,
-    andYou: (story: string, rank: number) => `${story.replace(/\.$/, '')}; you were ${NTH[rank] ?? `number ${rank + 1}`}.`
+    checkpoint: (name: string) => `${name}’s block became final through a recovery checkpoint.`,
+    unknown: (name: string) => `${name}’s block received more than two thirds of the votes.`,
+    tentative: (name: string | null) => `${name === null ? 'Your' : `${name}’s`} block needs more votes to become final.`,
+    andYou: (story: string, rank: number) => `${story.replace(/\.$/, '')}; you were ranked ${NTH[rank] ?? `number ${rank + 1}`}.`
   },
-  outcome: { won: 'won', waiting: 'not needed', missing: 'no block came', disqualified: 'two blocks: out' },
+  outcome: { won: 'won', waiting: 'not chosen', missing: 'no block received', disqualified: 'disqualified: signed twice' },
   blockStatus: {
     tentative: 'tentative',
     proposed: 'proposed',
@@ -144,15 +144,15 @@ export const en = {
 
   start: {
     heading: 'Joining',
-    steps: { server: 'Ask where the network is', worker: 'Load the node', node: 'Open keys and blocks, find the others' } satisfies Record<StartStep, string>,
+    steps: { server: 'Ask the server for the network’s details', worker: 'Load the node', node: 'Open your key and chain, and find peers' } satisfies Record<StartStep, string>,
     done: 'done',
     elapsed: (ms: number) => `${duration(ms)} so far`,
     slow: {
-      server: 'The server takes its time. After 4 seconds the tab looks for others by itself.',
-      worker: 'About 300 kB are on their way.',
+      server: 'The server is slow to respond. After 4 seconds this tab will look for peers without it.',
+      worker: 'Downloading about 300 kB.',
       node: 'This is taking longer than usual.'
     } satisfies Record<StartStep, string>,
-    noServer: 'No server here: tabs of this browser find each other.',
+    noServer: 'This page has no server, so tabs of this browser connect directly to each other.',
     failed: 'The node could not start',
     retry: 'Try again',
     temporary: 'Join as a temporary agent',
@@ -161,18 +161,18 @@ export const en = {
     report: 'Copy report',
     reportName: 'report without keys'
   },
-  badRoomLink: 'This room link is damaged: the network’s name in it must be 64 hex digits. Ask for it again, or scan the code once more.',
-  notFound: { heading: 'There is no such screen', text: (path: string) => `Nothing is at “${path}”.`, back: 'Back to the room' },
+  badRoomLink: 'This room link is damaged: its network ID must be 64 hex digits. Ask for a new link, or scan the code again.',
+  notFound: { heading: 'Screen not found', text: (path: string) => `There is no screen at “${path}”.`, back: 'Back to the room' },
   loadingScreen: 'Loading this screen.',
   failed: 'That did not work',
   screenFailed: 'This part of the page could not be loaded.',
   publicKey: 'Public key',
-  inLine: 'Who was in line',
+  inLine: 'Proposer ranking',
   transport: {
-    webrtc: ['direct', 'Straight from browser to browser over WebRTC. Goes on when the server dies.'],
-    tab: ['tab', 'Another tab of this browser, without any network.'],
-    websocket: ['server', 'A WebSocket to a server that is itself a node.'],
-    relayed: ['relayed', 'Through a relay that passes sealed bytes on. Ends when the relay does.']
+    webrtc: ['direct', 'A direct browser-to-browser connection over WebRTC. It keeps working if the server stops.'],
+    tab: ['tab', 'A connection to another tab of this browser, which needs no network.'],
+    websocket: ['server', 'A WebSocket connection to a server that also runs a node.'],
+    relayed: ['relayed', 'A connection through a relay, which forwards encrypted data. It ends if the relay stops.']
   } satisfies Record<Transport, [string, string]>
 }
 

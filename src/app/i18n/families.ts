@@ -53,93 +53,93 @@ export type FamilyWords = Partial<FamilyText> & {
 }
 
 export const ANY_FAMILY: Omit<FamilyText, 'name'> = {
-  rule: 'The rules put everybody in line, and the best place with a block in time wins.',
+  rule: 'The rules rank all proposers, and the highest-ranked block that arrives in time wins.',
   question: 'Which block wins?',
   clock: ['Next block in', 'Next block'],
   emptyIn: time => `No blocks yet; the first is due in ${time}.`,
-  noBlockYet: 'The first block is not here yet.',
-  willPropose: 'At its next turn this node makes its first block.',
+  noBlockYet: 'The first block has not arrived yet.',
+  willPropose: 'This node will propose its first block on its next turn.',
   ticket: 'Ticket',
-  why: 'The rules of the family put everybody in line, and the best place with a block in time wins.',
-  emptyLine: 'Nobody is in line yet.',
-  first: (name, mine) => `${mine ? 'You were' : `${name} was`} first in line.`,
-  only: (name, mine) => (mine ? 'You were the only one in line.' : `${name} was the only one in line.`),
-  fallback: (name, mine, skipped) => `${subject(name, mine)} won from behind: ${skipped}, earlier in line, sent no block in time.`,
+  why: 'The room’s rules rank all proposers, and the highest-ranked block that arrives in time wins.',
+  emptyLine: 'No proposers are ranked yet.',
+  first: (name, mine) => `${mine ? 'You were' : `${name} was`} ranked first.`,
+  only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
+  fallback: (name, mine, skipped) => `${subject(name, mine)} won because ${skipped}, who ranked higher, sent no block in time.`,
   places: true
 }
 
 const byTicket: FamilyText['first'] = (name, mine) => `${subject(name, mine)} drew the smallest ticket and won.`
 
 const LEADER: Partial<FamilyText> = {
-  first: (name, mine) => `The draw made ${mine ? 'you' : name} the leader, and the leader’s block came in time.`,
-  fallback: (name, mine, skipped) => `${subject(name, mine)} stepped in: ${skipped}, earlier in line, sent no block in time.`
+  first: (name, mine) => `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
+  fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped}, who ranked higher, sent no block in time.`
 }
 
 export const FAMILIES: Record<string, FamilyWords> = {
   chaos: {
     name: 'Chaos',
-    rule: 'Producers take turns in an order that nobody can choose; whoever misses a turn is passed over.',
-    question: 'One line. Whose turn is it?',
-    clock: ['Next turn in', 'Turns run'],
-    emptyIn: time => `No blocks yet; the first turn comes in ${time}.`,
-    noBlockYet: 'The first turn has not come yet.',
-    ticket: 'Place on the circle',
-    why: 'The producers stand on a circle, in an order drawn anew once all have had their turn. The one whose turn it is has the first slot; then the next one on the circle may speak. The draw is fixed two blocks earlier, so nobody can pick a better place.',
-    first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block came in time.`,
-    only: (name, mine) => (mine ? 'You were the only producer.' : `${name} was the only producer.`),
-    fallback: (name, mine, skipped) => `${subject(name, mine)} stepped in: ${skipped} let the turn pass.`,
+    rule: 'Nodes take turns to propose blocks in a random order, and a node that misses its turn is skipped.',
+    question: 'Proposers take turns. Who is next?',
+    clock: ['Next turn in', 'Round running'],
+    emptyIn: time => `No blocks yet; the first turn starts in ${time}.`,
+    noBlockYet: 'The first turn has not started yet.',
+    ticket: 'Position in rotation',
+    why: 'Proposers take turns in a random order, which is shuffled again after each has had a turn. If a proposer misses its time slot, the next one may propose. The order is fixed two blocks in advance, so no node can choose a better position.',
+    first: (name, mine) => `It was ${mine ? 'your' : `${name}’s`} turn, and the block arrived in time.`,
+    only: (name, mine) => (mine ? 'You were the only proposer.' : `${name} was the only proposer.`),
+    fallback: (name, mine, skipped) => `${subject(name, mine)} took over because ${skipped} missed the turn.`,
     modes: { rotation: { mode: 'rotation' } }
   },
   midnight: {
     name: 'Midnight',
-    rule: 'Everybody makes a block at once when the clock strikes; the lowest ticket wins.',
-    question: 'One midnight. Which block wins?',
-    clock: ['Midnight in', 'Midnight'],
-    emptyIn: time => `No blocks yet; midnight in ${time}.`,
-    noBlockYet: 'The first midnight has not struck yet.',
-    willPropose: 'At the next midnight this node makes its first block.',
+    rule: 'All nodes propose a block at the same time, and the node with the smallest lottery ticket wins.',
+    question: 'All propose a block. Which one wins?',
+    clock: ['Next round in', 'Round running'],
+    emptyIn: time => `No blocks yet; the first round starts in ${time}.`,
+    noBlockYet: 'The first round has not started yet.',
+    willPropose: 'This node will propose its first block in the next round.',
     first: byTicket,
-    why: 'Each node draws a ticket: the hash of the round’s seed and its own key. The smallest ticket is first in line. The seed is fixed two blocks earlier, so nobody can pick a better ticket by changing a block.',
+    why: 'Each node gets a lottery ticket, which is the hash of its key and a shared random value (the beacon). The smallest ticket ranks first. The beacon is fixed two blocks in advance, so a node cannot get a better ticket by changing its block.',
     modes: {
       lowestHash: { mode: 'lowest ticket' },
       vrf: {
         mode: 'leader first',
-        rule: 'Everybody makes a block at once; a draw names a leader whose block goes first, then the lowest tickets follow.',
-        why: 'A draw over the members, fixed before anybody could know the seed, names a leader. The leader’s block goes first; behind it the others stand in the order of their tickets. All make their blocks at once.',
+        rule: 'All nodes propose a block, a randomly chosen leader ranks first, and the others are ranked by lottery ticket.',
+        why: 'A leader is chosen at random from a member list that was fixed before the random value was known. All nodes propose at the same time. The leader’s block ranks first, and the others follow in the order of their lottery tickets.',
         ...LEADER
       },
       firstToQuorum: {
         mode: 'first to quorum',
-        rule: 'Everybody makes a block at once; the one that reaches enough voters first wins.',
-        why: 'Each voter goes by the order in which blocks reach it: it votes for the first at once, for the next ones slot by slot. The place in line plays no part, fast nodes win more often, and blocks take longer to become final.',
-        first: (name, mine) => `${whose(name, mine)} block was the first to reach enough voters.`,
-        fallback: (name, mine) => `${whose(name, mine)} block was the first to reach enough voters.`,
+        rule: 'All nodes propose a block at the same time, and the first block to collect enough votes wins.',
+        why: 'Each validator votes immediately for the first block that it receives, and for later blocks one time slot apart. Rank does not matter, so nodes with fast connections win more often, and blocks take longer to become final.',
+        first: (name, mine) => `${whose(name, mine)} block was the first to collect enough votes.`,
+        fallback: (name, mine) => `${whose(name, mine)} block was the first to collect enough votes.`,
         places: false
       },
       leader: {
         mode: 'leader alone',
-        rule: 'A draw names one leader; the others make a block only if the leader stays silent.',
-        why: 'A draw over the members, fixed before anybody could know the seed, names a leader. It alone speaks at first; slot by slot the others may follow, in the order of their tickets.',
+        rule: 'One randomly chosen leader proposes a block, and the other nodes propose only if the leader does not.',
+        why: 'A leader is chosen at random from a member list that was fixed before the random value was known. At first only the leader may propose. If it does not, the others may propose one time slot apart, in the order of their lottery tickets.',
         ...LEADER
       }
     }
   },
   spacetime: {
     name: 'Spacetime',
-    rule: 'Everybody searches the disk space they set aside; the proof closest to the challenge goes first.',
-    question: 'One challenge. Whose proof is closest?',
-    clock: ['Challenge ends in', 'Proofs arrive'],
+    rule: 'Each node searches its reserved disk space for an answer to a random challenge, and the closest answer ranks first.',
+    question: 'Disk space decides. Whose proof is best?',
+    clock: ['Challenge ends in', 'Proofs arriving'],
     emptyIn: time => `No blocks yet; the first challenge ends in ${time}.`,
     noBlockYet: 'The first challenge is still open.',
-    willPropose: 'This node makes its first block once a proof out of its own disk space is good enough.',
-    why: 'Whoever has disk space registered looks through it for the leaf closest to the challenge. The closer it is, the earlier its owner may speak. Nobody knows the order beforehand: it shows as proofs arrive.',
-    emptyLine: 'No proof has arrived yet: here nobody knows the order beforehand.',
-    first: (name, mine) => `${whose(name, mine)} proof came closest to the challenge.`,
-    only: (name, mine) => `${whose(name, mine)} proof was the only one in time.`,
-    fallback: (name, mine, skipped) => `${whose(name, mine)} block came in time; a closer proof of ${skipped} did not.`,
+    willPropose: 'This node will propose its first block when its disk space yields a good enough proof.',
+    why: 'Each node with registered disk space searches it for the stored value closest to a random challenge. The closer its value, the earlier the node may propose. The ranking is not known in advance and only emerges as the proofs arrive.',
+    emptyLine: 'No proof of space has arrived yet, so the ranking is still unknown.',
+    first: (name, mine) => `${whose(name, mine)} proof of space was closest to the challenge.`,
+    only: (name, mine) => `${whose(name, mine)} proof of space was the only one to arrive in time.`,
+    fallback: (name, mine, skipped) => `${whose(name, mine)} block won because a better proof from ${skipped} did not arrive in time.`,
     modes: { proofOfSpace: { mode: 'proof of space' } },
     drawn: {
-      why: 'No disk space counts here yet, so there is nothing to prove. Until then tickets decide: the hash of the round’s seed and each node’s own key, the smallest first.',
+      why: 'No registered disk space counts in this room yet, so a lottery decides for now. Each node’s ticket is the hash of its key and a shared random value, and the smallest ticket ranks first.',
       first: byTicket,
       only: ANY_FAMILY.only,
       fallback: ANY_FAMILY.fallback
@@ -147,22 +147,22 @@ export const FAMILIES: Record<string, FamilyWords> = {
   },
   vision: {
     name: 'Vision',
-    rule: 'One winner is drawn, with backups; each has a short slot to speak, then the next one takes over.',
-    question: 'One winner and its backups. Who speaks in time?',
-    clock: ['First slot in', 'Slots run'],
-    emptyIn: time => `No blocks yet; the first slot begins in ${time}.`,
-    noBlockYet: 'The first slot has not begun yet.',
-    willPropose: 'In its next slot this node makes its first block.',
+    rule: 'A randomly chosen leader proposes the block, and backups take over one by one if it misses its time slot.',
+    question: 'A random leader, with backups. Who proposes?',
+    clock: ['First slot in', 'Round running'],
+    emptyIn: time => `No blocks yet; the first time slot starts in ${time}.`,
+    noBlockYet: 'The first time slot has not started yet.',
+    willPropose: 'This node will propose its first block in its next time slot.',
     ticket: 'Draw',
-    why: 'The round’s seed draws a winner and backups out of all members who lately proved that they are here. The winner has the first slot; whoever comes after it speaks only if those before stayed silent. When all have passed, a new rotation begins.',
-    first: (name, mine) => `${mine ? 'You were' : `${name} was`} drawn as the winner and spoke in time.`,
-    only: (name, mine) => (mine ? 'You were the only one drawn.' : `${name} was the only one drawn.`),
-    fallback: (name, mine, skipped) => `${subject(name, mine)} stepped in as backup: ${skipped} did not speak in time.`,
+    why: 'A leader and several backups are chosen at random from the members that were recently online. The leader has the first time slot, and each backup proposes only if no earlier block has arrived. If they all miss their slots, a new list is drawn.',
+    first: (name, mine) => `${mine ? 'You were' : `${name} was`} chosen at random as the leader and proposed a block in time.`,
+    only: (name, mine) => (mine ? 'You were the only proposer in the draw.' : `${name} was the only proposer in the draw.`),
+    fallback: (name, mine, skipped) => `${subject(name, mine)} took over as a backup because ${skipped} did not propose in time.`,
     modes: {
       fixed: { mode: 'fixed slots' },
       adaptive: {
         mode: 'adaptive slots',
-        rule: 'One winner is drawn, with as many backups as are needed; slots grow longer when blocks come late.'
+        rule: 'A random leader is chosen with as many backups as needed, and time slots grow longer when blocks arrive late.'
       }
     }
   }

@@ -1,16 +1,16 @@
 /** Text for the list of first steps. */
 export const stepsText = {
   label: 'Your first steps',
-  uninvited: (name: string) => `This room takes members by invitation. Send your public key to ${name}:`,
-  registering: 'Registering: the chain has to know this node first. That takes a block or two.',
+  uninvited: (name: string) => `This room is by invitation only. To be invited, send your public key to ${name}:`,
+  registering: 'Your node is registering on the chain. This takes a block or two.',
   registered: 'Registered in block',
-  founder: 'You founded this network: you are in its very first block.',
-  needsDeposit: 'Votes weigh as much as deposits here: make one on the Node screen.',
-  needsSpace: 'Votes weigh as much as registered disk space here.',
-  proposed: (height: number) => `Your block for #${height} is on its way. Does it win?`,
-  votesFrom: (height: number) => `You vote from #${height} on: who votes is fixed some blocks ahead.`,
-  votesLater: 'Your vote comes some blocks after your registration: who votes is fixed ahead.',
+  founder: 'You founded this network, so you are registered in its first block.',
+  needsDeposit: 'In this room your voting weight depends on your deposit. Make a deposit on the Node screen.',
+  needsSpace: 'In this room your voting weight depends on the disk space that you provide.',
+  proposed: (height: number) => `You proposed a block for #${height}. Will it win?`,
+  votesFrom: (height: number) => `You start voting at block #${height}, because validators are chosen a few blocks in advance.`,
+  votesLater: 'You start voting a few blocks after you register, because validators are chosen in advance.',
   tooFew: (members: number, needed: number, senior: string) =>
-    `${members} of ${needed} members are here. From ${needed} on all of them vote${senior === '' ? '' : `; until then ${senior} votes alone`}.`,
-  voting: 'You vote on every block now.'
+    `Shared voting needs ${needed} members, and this room has ${members}.${senior === '' ? '' : ` Until more join, ${senior} finalises blocks alone.`}`,
+  voting: 'You now vote on every block.'
 }

@@ -17,45 +17,45 @@ export const guideText = {
   steps: {
     start: {
       name: 'Start your agent',
-      todo: 'Pick a card, or keep Basic, and press “Join and run it”. Everything can be changed later.',
-      done: 'Your agent runs.',
-      go: 'To the cards'
+      todo: 'Choose a preset, or keep Basic, and press “Join and run it”. You can change everything later.',
+      done: 'Your agent is running.',
+      go: 'Choose a preset'
     },
     block: {
       name: 'Its first block',
-      todo: 'It makes a block when its turn comes; its registration has to be on the chain first. You need not do anything, and may look around.',
+      todo: 'Once your agent is registered on the chain, it proposes a block on its turn. You do not need to do anything, so feel free to explore.',
       done: 'Your agent’s first block was accepted.',
       go: 'Watch'
     },
     votes: {
       name: 'See who voted for it',
-      todo: 'More than two thirds of the votes stand behind your block. Its page shows whose, and their signatures.',
+      todo: 'Your block received more than two thirds of the votes. Open it to see who voted, and their signatures.',
       done: 'These are the votes for your block.',
       go: 'Open your block'
     },
     meme: {
       name: 'Make a meme',
-      todo: 'Change a template or draw, then publish it, or attach it to your next block. It counts once a block holds it.',
+      todo: 'Edit a template or draw a picture, then publish it or attach it to your next block. This step is complete when a block includes your meme.',
       done: 'Your meme is on the chain.',
-      go: 'To the studio'
+      go: 'Open the studio'
     },
     ally: {
       name: 'Find an ally',
-      todo: 'Propose an alliance to somebody who suits. Your offer then stands on the chain until the other one signs it.',
+      todo: 'Propose an alliance to a compatible agent. Your offer is recorded on the chain, where the other agent can sign it.',
       done: 'Your offer is on the chain.',
-      go: 'To the allies'
+      go: 'Open Allies'
     }
   } satisfies Record<GuideStep, StepText>,
-  memeWaits: 'Your meme is on its way into a block.',
-  allyWaits: 'Your offer is on its way into a block.',
-  nobody: 'Nobody else is here yet. Invite somebody, or skip this step.',
+  memeWaits: 'Your meme is waiting to be included in a block.',
+  allyWaits: 'Your offer is waiting to be included in a block.',
+  nobody: 'You are the only agent in this room. Invite someone, or skip this step.',
   all: 'All steps',
   mark: { done: 'done', skipped: 'skipped', open: 'still to do', current: 'now' },
   skip: 'Skip this step',
   leave: 'Leave the guide',
-  left: 'You left the guide. It goes on where it was from the first screen, or from Learn.',
-  finished: 'That was the whole round: an agent, a block, its votes, a meme, an ally.',
+  left: 'You left the guide. You can resume it from the first screen or from Learn.',
+  finished: 'You have finished the guide to agents, blocks, votes, memes and alliances.',
   next: 'How it works',
   invite: 'Invite someone',
-  again: 'Begin anew'
+  again: 'Start again'
 }

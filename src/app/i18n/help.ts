@@ -13,17 +13,17 @@ export const helpText = {
     ['E', 'lab'],
     ['Space', 'pause or play the simulation'],
     ['J K', 'older or newer block, on a block’s page'],
-    ['Esc', 'close what is open']
+    ['Esc', 'close the open dialog or panel']
   ] as [string, string][],
   shortcuts: 'Single-key shortcuts',
-  announcements: 'Announce news (at most one message in five seconds)',
-  borders: 'Borders of blocks',
+  announcements: 'Announce events to screen readers (at most one every five seconds)',
+  borders: 'What a block’s border means',
   borderRows: [
-    ['tentative', 'built without a quorum; may still change'],
-    ['notarised', 'more than two thirds voted for it'],
-    ['final', 'nothing can move it any more'],
-    ['stale', 'another block of its height became final'],
-    ['fault', 'its maker signed two blocks at one height']
+    ['tentative', 'built without a quorum of votes, so it may still be replaced'],
+    ['notarised', 'received more than two thirds of the votes, but is not final yet'],
+    ['final', 'can no longer be replaced'],
+    ['stale', 'lost to another block at the same height'],
+    ['fault', 'its proposer signed two different blocks at the same height']
   ] as ['tentative' | 'notarised' | 'final' | 'stale' | 'fault', string][],
-  console: 'For scripts: open the console and type quorumble.help()'
+  console: 'To script this page, open the browser console and type quorumble.help()'
 }

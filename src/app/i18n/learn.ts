@@ -10,20 +10,20 @@ import type { RoomNumbers } from '../logic/roomNumbers'
 import { plural } from './en'
 
 const MEMBERSHIP: Record<Status['room']['membership'], string> = {
-  open: 'Whoever registers counts one. An attacker needs a third of the registrations, which are free.',
-  invited: 'Those on the list count one. An attacker needs a third of the list.',
-  stake: 'A vote weighs as its owner’s deposit. An attacker needs a third of that, and loses it when convicted.',
+  open: 'Each registered agent has one vote. An attacker needs a third of the registrations, and registering is free.',
+  invited: 'Each invited agent has one vote. An attacker needs to control a third of the invited agents.',
+  stake: 'Votes are weighted by deposit. An attacker needs a third of the total weight, and loses its deposit if caught.',
   space:
-    'A vote weighs what its owner’s plots have shown lately. An attacker needs more than a quarter of the space. (Up to version 5 of the rules: a few registrations, which are free and unchecked.)'
+    'Votes are weighted by recently proved disk space. An attacker needs more than a quarter of all space. (Up to version 5 of the rules, claimed space is not checked, so a few free registrations are enough.)'
 }
 
 const votes = (n: number) => plural(n, 'vote')
 const amount = (thousandths: string) => `${amountText(thousandths)} ${thousandths === '1000' ? 'unit' : 'units'}`
 
 function payoutText(payout: RoomNumbers['payout']): string {
-  if (payout === null) return 'told by a full node'
+  if (payout === null) return 'known only to full nodes'
   const { amount: milli, recipients, feesToMakerMilli } = payout
-  return `${amount(milli)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToMakerMilli)} of its fees to its maker`
+  return `${amount(milli)} to ${recipients === 1 ? 'one agent' : plural(recipients, 'member')}, and ${percent(feesToMakerMilli)} of its fees to its proposer`
 }
 
 /**
@@ -45,11 +45,11 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'agents',
     heading: 'Agents',
     text: [
-      'An agent is a key with a name. Whoever has the key is the agent; this tab keeps one for you.',
-      'It decides three things: which transactions go into its own blocks, which of its turns it uses, and what it likes about the blocks of others. A personality, a file of settings or a script may decide that for it.',
-      'It never decides what is valid. An agent that likes everything still cannot make a wrong block count.'
+      'An agent is a participant in the network, identified by a name and a cryptographic key. Anyone who has the secret key can act as that agent. This tab stores a key for you.',
+      'An agent decides three things: which transactions go into its blocks, which of its turns it uses, and how it rates other agents’ blocks. You control these choices with a personality, a configuration file or a script.',
+      'An agent never decides what is valid. Even an agent that likes every block cannot get an invalid one accepted.'
     ],
-    figures: room => [['Known here', plural(room.agents, 'agent')]],
+    figures: room => [['In this room', plural(room.agents, 'agent')]],
     links: [
       ['Your agent', '#/agent'],
       ['Your key', '#/node']
@@ -57,24 +57,24 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'roles',
-    heading: 'Producers and validators',
+    heading: 'Proposers and validators',
     text: [
-      'A producer makes a block when its turn comes. Whose turn it is, a family of rules decides: a lottery that nobody can cheat, being level with the others, disk space, or taking turns.',
-      'A validator votes for blocks that it has executed itself. Both are usually the same agents, but a block needs only one producer and more than two thirds of the validators.',
-      'Who validates is fixed some blocks ahead and lasts for an epoch, so nobody can step in just to change a vote that is under way.'
+      'A proposer creates a block when it is its turn. The room’s family of rules assigns the turns: by lottery, by a draw among the nodes that are in sync, by disk space, or in rotation.',
+      'A validator executes each block to check it, and then votes for it. The same agents usually play both roles. A block needs one proposer and more than two thirds of the validators’ votes, which is called a quorum.',
+      'Validators are chosen in advance for a fixed number of blocks, called an epoch. This stops an attacker from joining just to change a vote that has already started.'
     ],
     figures: room => [
       ['Validators of the next block', String(room.quorum.validators)],
-      ['Set for', `${plural(room.terms.epochLength, 'block')}, decided ${plural(room.terms.lookahead, 'epoch')} ahead`],
-      ['A newcomer votes', `at most ${plural(room.votesWithin, 'block')} after it was registered`],
+      ['Validators are chosen for', `${plural(room.terms.epochLength, 'block')}, ${plural(room.terms.lookahead, 'epoch')} in advance`],
+      ['A newcomer votes', `at most ${plural(room.votesWithin, 'block')} after registering`],
       [
-        'All vote from',
-        room.terms.minCommittee > 1 ? `${plural(room.terms.minCommittee, 'member')} on; below that the senior one votes alone` : 'the first member on'
+        'Shared voting starts with',
+        room.terms.minCommittee > 1 ? `${plural(room.terms.minCommittee, 'member')}; with fewer, the longest-standing member votes alone` : 'the first member'
       ]
     ],
     links: [
       ['Whose turn it is', '#/miner'],
-      ['Your way to a vote', '#/']
+      ['When you can vote', '#/']
     ]
   },
   {
@@ -82,16 +82,16 @@ export const CHAPTERS: readonly Chapter[] = [
     steps: true,
     heading: 'The life of a block',
     text: [
-      'Made. One interval after the block before it, the producers in line choose transactions, run them, and sign a header with the result.',
-      'Announced. The proposal goes from peer to peer, together with the certificate of the block that it builds on.',
-      'Notarised. Each validator runs it and votes for the best block that has come in time. With more than two thirds of the votes it has a certificate, and the next round begins.',
-      'Final. Validators that have voted for no other block of this height say so. With more than two thirds of these words no other block of the height can ever get there: nothing moves it any more.'
+      'Proposed. When the next block is due, a proposer selects transactions, executes them and signs a block header that contains the result.',
+      'Announced. Peers forward the proposed block to each other, together with the certificate (the signed votes) of the previous block.',
+      'Notarised. Each validator executes the block and votes for the highest-ranked one that arrived in time. A block with more than two thirds of the votes is notarised, and the next round begins.',
+      'Final. Each validator that voted for no other block at this height sends a second vote, the commit vote. With more than two thirds of the commit votes, the block is final and can no longer be replaced.'
     ],
     figures: room => [
       ['A block every', interval(room.intervalMs)],
-      ['Patience with one producer', room.slotMs === null ? 'told while a round is played' : interval(room.slotMs)],
+      ['Timeout for each proposer', room.slotMs === null ? 'shown while a round is running' : interval(room.slotMs)],
       ['A quorum is', `${room.quorum.needed} of ${votes(room.quorum.weight)}`],
-      ['Heard from just now', votes(room.quorum.present)]
+      ['Currently online', votes(room.quorum.present)]
     ],
     links: [
       ['The newest blocks', '#/chain'],
@@ -100,40 +100,40 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'security',
-    heading: 'What a liar can do',
+    heading: 'What a Byzantine node can do',
     text: [
-      'As long as fewer than a third of the votes lie, two different blocks of one height cannot both become final: their quorums would share an honest validator, and that one does not vote for both.',
-      'A liar can be silent, be late, withhold its own block, or say that it dislikes everything. That costs time.',
-      'It can sign two blocks for one place, or votes that exclude each other. That is proof against itself: whoever sees both sends it in, and the liar loses its seat, its deposit and half of its balance.',
-      'It cannot spend what is not its own, change a block without changing its name, or move what is final. If a third or more are gone, nothing becomes final until enough are back, or until the room’s authority replaces them with a checkpoint.',
-      'The authority does that by itself only when enough validators have promised to stop voting. In an open room, one liar among them can be enough to fork the chain. A restart that the operator forces guarantees nothing. The Node screen states this room’s tolerance.'
+      'A Byzantine node is one that breaks the rules. While such nodes hold less than a third of the votes, two different blocks cannot become final at the same height. The two quorums would have to share an honest validator, and an honest validator never commits to one block and votes for another.',
+      'A Byzantine node can stay silent, send messages late, withhold its own block or claim to dislike every block. All of these only slow the chain down.',
+      'A Byzantine node can also sign two conflicting blocks or votes, which is called equivocation. Any node that sees both signatures submits them as proof, and the offender loses its vote, its deposit and half of its balance.',
+      'A Byzantine node cannot spend another agent’s money, change a block without changing its hash, or undo a final block. If a third or more of the votes are offline, no block becomes final until enough validators return, or until the room’s authority (usually its creator) replaces them by signing a checkpoint.',
+      'The authority replaces validators automatically only when enough of them have signed a commitment to stop voting. In an open room, one Byzantine validator among them can be enough to fork the chain. A restart forced by the operator guarantees nothing. The Node screen shows which faults this room tolerates.'
     ],
     figures: room => [
-      ['Liars that do no harm here', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
-      ['What an attack would take', MEMBERSHIP[room.membership]]
+      ['Byzantine votes tolerated', `fewer than a third: ${room.tolerated} of ${votes(room.quorum.weight)}`],
+      ['What an attacker needs', MEMBERSHIP[room.membership]]
     ],
     links: [
       ['Check a proof yourself', '#/proof'],
-      ['Cut yourself off and see', '#/']
+      ['Try cutting yourself off', '#/']
     ]
   },
   {
     id: 'economics',
     heading: 'Money, deposits, influence',
     text: [
-      'Units are play money and there is a fixed number of them. A newcomer gets some from the treasury. A block pays out of it, too: to its maker or to all members by their deposits, as the family says. Fees go to its maker, as far as the family does not keep a part for the treasury.',
-      'Whoever sends a transaction may add a fee. Producers that want fees take such a transaction sooner; without one it is taken when there is room.',
-      'A deposit is what an agent can lose. It comes back 256 blocks after it has left. In rooms by stake it is also what a vote weighs.',
-      'Memes, allies and trust make up an agent’s influence. It decides whom others like to ally with. It adds no weight to any vote and makes nothing valid.'
+      'Units are play money with a fixed total supply. A shared treasury pays a grant to each newcomer and a reward for each block. Depending on the family of rules, the reward goes to the proposer or is shared among members by deposit. Fees go to the proposer, although some families keep a part for the treasury.',
+      'The sender of a transaction can add a fee. Proposers that prioritise fees include such transactions first. A transaction without a fee is included when a block has space.',
+      'A deposit is money that an agent loses if it is caught breaking the rules. The agent can withdraw it 256 blocks after leaving. In proof-of-stake rooms, the deposit also sets the agent’s voting weight.',
+      'An agent gains influence through memes, allies and trust. Influence makes it a more attractive ally, but adds no weight to its votes on blocks and cannot make an invalid block valid.'
     ],
     figures: room => [
       ['A newcomer gets', amount(room.terms.registrationGrant)],
       ['The next block pays', payoutText(room.payout)],
-      ['A turn let pass costs', `${amount(room.terms.missedSlotPenalty)}, where the family counts turns`]
+      ['A missed turn costs', `${amount(room.terms.missedSlotPenalty)}, in families that penalise missed turns`]
     ],
     links: [
       ['Your balance and deposit', '#/node'],
-      ['Influence and its parts', '#/alliances'],
+      ['How influence is calculated', '#/alliances'],
       ['Make a meme', '#/memes']
     ]
   }
@@ -144,10 +144,10 @@ export const CHAPTERS: readonly Chapter[] = [
  * which a test verifies.
  */
 export const FAILURES: readonly (readonly [id: string, text: string])[] = [
-  ['received-votes-only', 'Count two thirds of the votes that arrived, not of all that there are'],
-  ['votes-not-persisted', 'Forget after a crash what one has voted for'],
+  ['received-votes-only', 'Count a quorum from only the votes that arrived'],
+  ['votes-not-persisted', 'Do not save your votes before a crash'],
   ['lowest-block-hash', 'Let the lowest block hash win'],
-  ['veto-for-ever', 'Let a taste veto a valid block for ever']
+  ['veto-for-ever', 'Let a validator reject a valid block indefinitely']
 ]
 
 export const learnText = {
@@ -159,60 +159,60 @@ export const learnText = {
   guide: 'Your first agent, step by step',
   figures: 'In numbers',
   see: 'See it',
-  intro: 'Five short chapters. The numbers beside them are not examples: they are those of what you are looking at.',
+  intro: 'These five short chapters explain how the network works. The numbers beside them are live values from your room or simulation.',
   of: {
-    live: (name: string, family: string) => `Numbers of the room “${name}”, family ${family}, as of now.`,
-    simulation: (family: string) => `Numbers of the simulation on the first screen, family ${family}. Join a room, and they are that room’s.`,
-    none: 'No room is open and the simulation does not run, so there are no numbers. The words hold all the same.'
+    live: (name: string, family: string) => `These numbers are live values from the room “${name}”, which uses the ${family} family of rules.`,
+    simulation: (family: string) => `These numbers come from the simulation on the first screen, which uses the ${family} family of rules. Join a room to see its numbers instead.`,
+    none: 'No numbers are shown, because you are not in a room and the simulation is not running. The explanations still apply.'
   },
   failures: {
-    heading: 'Rules that do not hold',
+    heading: 'Rules that fail',
     intro:
-      'Each of these sounds right and was written down by somebody. The simulator plays it and the sound rule on the same seed, in this browser; it takes some seconds.',
-    run: 'Play it',
-    running: 'Playing both…',
-    written: 'As written',
+      'Each of these rules sounds reasonable but has a flaw. Your browser simulates the flawed rule and a sound rule with the same random seed, which takes a few seconds.',
+    run: 'Simulate',
+    running: 'Simulating both…',
+    written: 'Flawed rule',
     sound: 'Sound rule',
-    rule: 'What was written',
-    instead: 'What holds',
-    figure: 'Figure',
+    rule: 'The flawed rule',
+    instead: 'The sound rule',
+    figure: 'Metric',
     outcome: (written: boolean, sound: boolean) =>
-      `It ${written ? 'failed' : 'did not fail'} as written, and ${sound ? 'failed' : 'did not fail'} with the sound rule.`
+      `The flawed rule ${written ? 'failed' : 'did not fail'}, and the sound rule ${sound ? 'failed' : 'did not fail'}.`
   },
   catalogue: {
     intro: (messages: number, protocol: number) =>
-      `${messages} kinds of messages, transactions, blocks and state, as this program encodes them (protocol ${protocol}). Made from the code’s own schemas; a test holds it there.`,
+      `This catalogue shows how ${messages} types of message, transaction, block and state are encoded in protocol version ${protocol}. It is generated from the source code.`,
     find: 'Find',
     findHint: 'a name, a field, a rule',
-    none: 'Nothing has that in its name, fields or rules.',
+    none: 'No entry has a name, field or rule that matches your search.',
     all: 'All messages',
-    unknown: (name: string) => `There is no “${name}” in the catalogue. It may be of another version.`,
+    unknown: (name: string) => `The catalogue has no entry called “${name}”. It may belong to another protocol version.`,
     number: (n: number) => `number ${n}`,
     topic: (topic: string) => `topic ${topic}`,
     bytes: (min: number, max: number) => (min === max ? plural(min, 'byte') : `${min.toLocaleString('en-US')} to ${max.toLocaleString('en-US')} bytes`),
-    cap: (cap: number) => `at most ${cap.toLocaleString('en-US')} are read`,
-    who: 'Who, and when',
+    cap: (cap: number) => `limited to ${cap.toLocaleString('en-US')} bytes`,
+    who: 'Who sends it, and when',
     where: 'Where',
-    serves: 'Serves',
+    serves: 'Related rules',
     fields: 'Fields',
     column: { field: 'Field', type: 'Type', bytes: 'Bytes' },
-    noBytes: 'It has no bytes.',
-    example: 'A real one, byte by byte',
-    exampleSize: (size: number) => `${plural(size, 'byte')}. Point at a stretch to see which field it is; the table below says the same.`,
-    span: { at: 'At', field: 'Field', value: 'Says', bytes: 'Bytes' },
-    offset: (at: number) => `begins at byte ${at}`,
-    empty: 'nothing',
-    more: (n: number) => `${n} more stretches follow.`,
+    noBytes: 'This message has no content.',
+    example: 'A real example, byte by byte',
+    exampleSize: (size: number) => `This example has ${plural(size, 'byte')}. Point at a group of bytes to see its field, or use the table below.`,
+    span: { at: 'Offset', field: 'Field', value: 'Value', bytes: 'Bytes' },
+    offset: (at: number) => `starts at byte ${at}`,
+    empty: 'empty',
+    more: (n: number) => `${n} more groups of bytes are not shown.`,
     longer: (n: number) => `and ${n.toLocaleString('en-US')} more`,
-    note: 'Numbers are little-endian. A field of variable length leaves an offset of four bytes in its place and stands behind the others.',
+    note: 'Numbers are little-endian (lowest byte first). A variable-length field is stored after the fixed-length fields, and a four-byte offset points to it.',
     groups: {
       gossip: 'Gossip, from peer to peer',
       requests: 'Requests to one peer',
       replies: 'Replies',
       transactions: 'Transactions, by payload',
-      blocks: 'Blocks and their network',
+      blocks: 'Blocks and genesis',
       proofs: 'Proofs',
-      evidence: 'Inside payloads',
+      evidence: 'Parts of payloads',
       state: 'The state'
     } satisfies Record<CatalogueGroup, string>
   }

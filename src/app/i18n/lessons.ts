@@ -22,154 +22,154 @@ interface Words {
 
 const lessons = {
   leader: {
-    title: 'Leader, or everybody at once',
+    title: 'One leader, or all nodes propose?',
     scene:
-      'Four nodes, and one of them is out. By one set of rules a leader is drawn for each block, and the others speak only if it stays silent. By the other all make a block at once, and the smallest ticket wins.',
-    question: 'By which rules do blocks come late?',
-    answers: ['With a leader', 'With everybody at once', 'They are equally quick'],
-    why: 'Either way the others give the first in line a moment before they take the next: a leader that is drawn, or whoever has the smallest ticket. What all those blocks at once cost is messages.',
-    again: 'Seven nodes now, two of them out, and other luck. By which rules do blocks come late?',
-    notes: 'Many expect that many blocks at once save the wait. Ask who is waited for, and why nobody can know yet that it is out.'
+      'One of four nodes has crashed. In the first protocol, a random leader proposes each block, and the others propose only if it does not. In the second, all nodes propose at the same time, and the smallest lottery ticket wins.',
+    question: 'Which protocol is slower when a node has crashed?',
+    answers: ['The one with a leader', 'The one where all nodes propose', 'They are equally fast'],
+    why: 'Both protocols wait for the first-ranked node until a timeout, whether it is the leader or the holder of the smallest ticket. A crash therefore delays both equally, and letting all nodes propose only adds messages.',
+    again: 'Now two of seven nodes have crashed, and the random seed is different. Which protocol is slower?',
+    notes: 'Many students expect that having all nodes propose avoids the wait. Ask which node the others are waiting for, and why they cannot yet know that it has crashed.'
   },
   ownBlock: {
     title: 'Why did nothing become final?',
-    scene: 'Four nodes make a block each. The rule says: approve the best block if it is your own.',
-    question: 'How many approvals does the best block get?',
+    scene: 'Four nodes each propose a block. The rule is: vote for the best block only if it is your own.',
+    question: 'How many votes does the best block get?',
     answers: ['One', 'Two', 'All four'],
-    why: 'The four blocks have four makers, so the best one is approved by its maker alone. A vote is worth something only if it can go to somebody else’s block.',
-    again: 'Other luck. Does the chain get on with this rule?',
+    why: 'Each block has a different proposer, so the best block gets only its own proposer’s vote. Nodes can reach a quorum only if they are willing to vote for each other’s blocks.',
+    again: 'With a different random seed, does the chain make progress under this rule?',
     againAnswers: ['Yes', 'No'],
-    notes: 'The rule sounds modest. Let the class vote by it, with paper slips: each holds up its own.'
+    notes: 'Act this rule out with slips of paper. Each student may vote only for their own slip, so no slip gets a second vote.'
   },
   speed: {
-    title: 'Fair, or fast',
-    scene: 'Otter’s messages take 0.4 s longer than all others. By one rule the smallest ticket wins, by the other the block that most have seen first.',
-    question: 'By which rule does Otter lose its share?',
-    answers: ['Smallest ticket', 'First to be seen', 'By neither'],
-    why: 'A ticket does not ask how fast a line is, as long as the block arrives before its turn is over. Being first does nothing but that.',
-    again: 'Other luck, and Wren is the slow one. By which rule does it lose its share?',
-    notes: 'Ask who has the best connection in the room, and whether that person should make most of the blocks.'
+    title: 'Is the rule fair to slow nodes?',
+    scene: 'Otter’s messages take 0.4 s longer than those of the other nodes. Under one rule, the smallest lottery ticket wins. Under the other, the block that most nodes see first wins.',
+    question: 'Under which rule does Otter lose its fair share of blocks?',
+    answers: ['Smallest ticket', 'First to be seen', 'Under neither'],
+    why: 'A lottery ignores connection speed as long as the block arrives before the timeout. The first-seen rule rewards only the fastest connections.',
+    again: 'Now Wren is the slow node, and the random seed is different. Under which rule does Wren lose its fair share of blocks?',
+    notes: 'Ask who has the best connection in the class, and whether that student deserves to propose most of the blocks.'
   },
   grinding: {
-    title: 'Trying until it fits',
-    scene: 'Ten nodes make a block each, and the block with the smallest hash wins. One of them tries a thousand versions of its block before it shows one.',
-    question: 'How often does it win?',
-    answers: ['One time in ten, as everybody', 'Every second time', 'Nearly always'],
-    why: 'A hash is chance only for who tries once. So a ticket may depend on nothing that its holder can change: here on the seed of the chain and the own key.',
-    again: 'Other luck. Does one node still win nearly everything by this rule?',
+    title: 'Grinding for a winning hash',
+    scene: 'Ten nodes each propose a block, and the block with the smallest hash wins. One node secretly tries a thousand versions of its block and proposes the best.',
+    question: 'How often does the node that tries a thousand blocks win?',
+    answers: ['One time in ten, like the others', 'Half of the time', 'Nearly always'],
+    why: 'A hash is a fair lottery only if each node gets one attempt. Retrying for a better hash is called grinding. To prevent it, a ticket must depend only on values that the node cannot change: here, its key and the chain’s shared random value.',
+    again: 'With a different random seed, does one node still win nearly every block under this rule?',
     againAnswers: ['Yes', 'No'],
-    notes: 'People believe that hashes are fair because they look random. Let one of them roll a die ten times and keep the best throw.'
+    notes: 'Students often assume that hashes are fair because they look random. Let one student roll a die ten times and keep the best result, while the others roll only once.'
   },
   tear: {
-    title: 'A room falls apart',
-    scene: 'Five nodes, and the room tears: once into two and three, once into one and four.',
-    question: 'Where does a side go on by itself?',
+    title: 'A network partition',
+    scene: 'A network of five nodes splits into two sides that cannot communicate. In the first run the sides have two and three nodes, and in the second they have one and four.',
+    question: 'In which partition can one side still finalise blocks?',
     answers: ['Two and three', 'One and four', 'In both', 'In neither'],
-    why: 'A block needs more than two thirds of all votes, not of those who happen to be heard. Two sides can never both have that, so the chain stops rather than split.',
-    again: 'Seven nodes: torn into two and five, or into three and four. Where does a side go on?',
+    why: 'A block needs more than two thirds of all votes, including those of unreachable nodes. At most one side can have that many, so the chain halts rather than splitting in two.',
+    again: 'Now seven nodes split into two and five, or into three and four. In which partition can one side still finalise blocks?',
     againAnswers: ['Two and five', 'Three and four', 'In both', 'In neither'],
-    notes: 'Most say that the larger half goes on. Ask how it could know that it is the larger one.'
+    notes: 'Most students predict that the larger side continues. Ask how a side could know that it is the larger one.'
   },
   ofWhom: {
-    title: 'Two thirds of whom?',
-    scene: 'The room tears in two. The rule says: a block is final with two thirds of the votes that have arrived.',
-    question: 'What happens to the chain?',
-    answers: ['It stops until the room is whole', 'One side goes on', 'Two different blocks of one height become final'],
-    why: 'On each side all votes that arrive agree, so each side makes its own block final. Votes have to be counted against everybody who has one.',
-    again: 'Other luck. Does it happen again?',
+    title: 'Two thirds of which votes?',
+    scene: 'The network splits into two sides that cannot communicate. The rule is: a block is final when it has two thirds of the votes that arrived.',
+    question: 'What happens to the chain during the partition?',
+    answers: ['It halts until the sides reconnect', 'Only one side continues', 'Two different blocks become final at the same height'],
+    why: 'Each side receives only its own votes, which all agree, so each side finalises its own block. A quorum must be counted out of all validators, including the unreachable ones.',
+    again: 'With a different random seed, do two conflicting blocks become final again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'The difference is one word. Let two halves of the class vote on lunch, without hearing each other.'
+    notes: 'The flawed rule counts the votes received instead of all votes. To show the effect, let two halves of the class vote on lunch without talking to each other.'
   },
   backup: {
-    title: 'The winner is away',
-    scene: 'One winner is drawn for each block, with backups behind it. Fern is out, and is drawn now and then.',
-    question: 'What happens when it is?',
-    answers: ['The chain waits until Fern is back', 'A backup speaks after a short while', 'The height stays empty'],
-    why: 'Everybody knows the order, and how long each one has. Nobody has to agree that Fern is out: it is enough that its time is over.',
-    again: 'Five nodes, and two of them are out. What happens now?',
-    againAnswers: ['The chain waits until somebody is back', 'A backup speaks, and the chain goes on'],
-    notes: 'A backup can make a block, but not replace a vote. The second question shows the difference.'
+    title: 'The leader has crashed',
+    scene: 'For each block, a leader and several backups are chosen at random. Fern has crashed, but is still sometimes chosen as the leader.',
+    question: 'What happens when a crashed node is chosen as the leader?',
+    answers: ['The chain waits until Fern restarts', 'A backup proposes after a short timeout', 'That block number is skipped'],
+    why: 'Every node knows the order of the backups and the length of each time slot. The nodes do not need to agree that Fern has crashed, because the first backup simply proposes when Fern’s slot ends.',
+    again: 'Now two of the five nodes have crashed. What happens to the chain?',
+    againAnswers: ['It halts until a node restarts', 'A backup proposes, and the chain continues'],
+    notes: 'A backup can replace a missing proposer, but not a missing vote. The second question shows this: three of five nodes are not a quorum.'
   },
   sameWinner: {
-    title: 'Does everybody see the same winner?',
-    scene: 'The winner is drawn among those “that I am connected to, and me”. One link is missing.',
-    question: 'Do all name the same winner?',
-    answers: ['Yes: they use the same dice', 'Hardly more often than by chance', 'Yes, after a moment'],
-    why: 'The same dice over different lists give different winners. So the list has to stand on the chain, where it is the same for all.',
-    again: 'Other luck. Does the rule fail again?',
+    title: 'Do all nodes choose the same leader?',
+    scene: 'Each node draws the leader from a list of itself and the peers that it is connected to. Two of the nodes are not connected to each other.',
+    question: 'Do all nodes agree on who the leader is?',
+    answers: ['Yes, because they use the same random number', 'Hardly more often than by chance', 'Yes, after a short delay'],
+    why: 'The same random number picks different leaders from different lists. The list of candidates must therefore be stored on the chain, where it is the same for every node.',
+    again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Let three people pick “the fifth one” from lists of which one lacks a name.'
+    notes: 'Give three students a list of names, with one name missing from one copy. Ask each of them to read out the fifth name.'
   },
   cheats: {
-    title: 'How many cheats does a room bear?',
-    scene: 'Four nodes. Once one of them says nothing, once two of them do: no block, no vote.',
-    question: 'When does the chain go on?',
-    answers: ['Never', 'With one of them', 'With one, and with two'],
-    why: 'A block needs three of four votes. One can be missing, two cannot. With n nodes it is always fewer than a third.',
-    again: 'Seven nodes: with two who say nothing, or with three. When does the chain go on?',
-    againAnswers: ['Never', 'With two', 'With two, and with three'],
-    notes: 'Ask for the formula only after the second question.'
+    title: 'How many faulty nodes can a network tolerate?',
+    scene: 'Four nodes run twice. In the first run one node goes silent, and in the second two do. A silent node sends no blocks and no votes.',
+    question: 'With how many silent nodes does the chain still make progress?',
+    answers: ['In neither run', 'With one, but not with two', 'With one and with two'],
+    why: 'A block needs three of the four votes, so the network tolerates one silent node but not two. In general, fewer than a third of the nodes may be faulty.',
+    again: 'Now there are seven nodes, and either two or three go silent. When does the chain still make progress?',
+    againAnswers: ['In neither run', 'With two, but not with three', 'With two and with three'],
+    notes: 'After the second question, ask the class for the general formula: tolerating f faulty nodes takes at least 3f + 1 nodes.'
   },
   space: {
     title: 'A proof that proves nothing',
-    scene: 'Blocks go to whoever shows the best leaf of the disk space set aside. The rule says: believe the fingerprint that comes with the block.',
-    question: 'Who wins?',
-    answers: ['Whoever has the most space', 'Whoever has none, and makes leaves up', 'Everybody in turn'],
-    why: 'A fingerprint that nobody has registered before fits any leaf. What counts has to be fixed before the question is known.',
-    again: 'Other luck. Does the rule fail again?',
+    scene: 'The node that finds the best value in its reserved disk space wins the block. The rule is: trust the fingerprint (hash) of that disk space which the proposer includes in its block.',
+    question: 'Which node wins most of the blocks?',
+    answers: ['The node with the most disk space', 'A node with no disk space that invents values', 'All nodes win equally often'],
+    why: 'If the fingerprint was not registered in advance, a node can invent a winning value and a fingerprint to match. Nodes must commit to their data before the challenge is known.',
+    again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Like homework that is checked against the solution that the pupil has handed in with it.'
+    notes: 'Compare this rule to marking homework against an answer sheet that the student wrote and handed in with it.'
   },
   moods: {
-    title: 'Can taste stop a chain?',
-    scene: 'Agents may like or dislike blocks. The rule says: whoever dislikes a block may reject it for as long as it likes.',
-    question: 'What do a few stubborn ones do to the chain?',
-    answers: ['Nothing: the others outvote them', 'They delay it for a moment', 'They stop it'],
-    why: 'A vote that can be held back for ever is a veto. Here taste may delay a vote by some moments, and then it is over.',
-    again: 'Other luck. Does the chain stop again?',
+    title: 'Can opinions halt a chain?',
+    scene: 'Agents can like or dislike blocks. The rule is: a validator that dislikes a valid block may refuse to vote for it indefinitely.',
+    question: 'What effect do a few stubborn validators have on the chain?',
+    answers: ['None, because the others outvote them', 'They delay it briefly', 'They halt it'],
+    why: 'If enough validators can withhold their votes indefinitely, they have a veto and the chain halts. Under the sound rule, disliking a block can only delay a vote for a limited time.',
+    again: 'With a different random seed, does the chain halt again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Ask which delay would be fair, and who should set it.'
+    notes: 'Ask the class how long a validator should be allowed to delay its vote, and who should set that limit.'
   },
   influence: {
-    title: 'Can fame make wrong right?',
-    scene: 'There are no fixed rules: a popular agent shows a block that pays it money from nowhere, and the others may approve what they like.',
-    question: 'What becomes of the block?',
-    answers: ['Nobody approves it', 'It is approved, and the money is there', 'It is delayed'],
-    why: 'If everything is a matter of taste, so is the sum of all money. Taste may choose among valid blocks; what is valid is nobody’s opinion.',
-    again: 'Other luck. Does the rule fail again?',
+    title: 'Can popularity make a block valid?',
+    scene: 'There are no fixed validity rules, so validators may approve any block that they like. A popular agent proposes a block that pays it money created from nothing.',
+    question: 'What happens to a block that creates money from nothing?',
+    answers: ['No validator approves it', 'It is approved, and the agent keeps the money', 'It is delayed'],
+    why: 'If validity is a matter of opinion, a popular agent can create as much money as it wants. Opinions may help to choose between valid blocks, but fixed rules must decide what is valid.',
+    again: 'With a different random seed, does this rule fail again?',
     againAnswers: ['Yes', 'No'],
-    notes: 'Ask for things in the class that are voted on, and for things that are not.'
+    notes: 'Ask the class for examples of questions that a vote can settle, and of facts that no vote can change.'
   }
 } satisfies Record<string, Words>
 export type LessonName = keyof typeof lessons
 
 export const lessonText = {
   heading: 'Twelve lessons',
-  lead: 'Ten minutes each: say what you expect, let it run, and see. What it says then is read from the run.',
+  lead: 'Each lesson takes about ten minutes. You predict what will happen, run a simulation and compare your prediction with its result.',
   lessons: lessons as Record<LessonName, Words>,
   lesson: (number: number) => `Lesson ${number}`,
   done: 'done',
   predict: 'What do you expect?',
-  run: 'Let it run',
-  running: 'It runs on real nodes …',
+  run: 'Run the simulation',
+  running: 'Simulating …',
   happened: 'What happened',
   right: 'You were right.',
-  wrong: (answer: string) => `You said: ${answer}. The run says: `,
+  wrong: (answer: string) => `You predicted: ${answer}. The simulation showed: `,
   why: 'Why',
-  again: 'And now?',
+  again: 'Follow-up question',
   all: 'All lessons',
   next: 'Next lesson',
-  play: 'Play with it',
-  notes: 'For whoever teaches',
+  play: 'Open in the lab',
+  notes: 'Notes for teachers',
   print: 'Print',
-  written: 'The rule',
-  sound: 'A rule that holds',
-  figure: 'Measured',
-  failed: (why: string) => `It could not be run: ${why}`,
+  written: 'Flawed rule',
+  sound: 'Sound rule',
+  figure: 'Metric',
+  failed: (why: string) => `The simulation failed: ${why}`,
   facts: {
     wait: (name: string, ms: number, messages: number) =>
-      `${name}: a block is final ${time(ms)} after it is due, on average, with ${Math.round(messages)} messages.`,
-    made: (name: string, node: string, made: number, all: number) => `${name}: ${node} made ${made} of ${plural(all, 'block')}.`,
-    goesOn: (name: string, blocks: number) => `${name}: ${blocks === 0 ? 'nothing became final' : `${plural(blocks, 'block')} became final`} meanwhile.`
+      `${name}: on average, a block became final ${time(ms)} after it was due and needed ${Math.round(messages)} messages.`,
+    made: (name: string, node: string, made: number, all: number) => `${name}: ${node} proposed ${made} of ${plural(all, 'final block')}.`,
+    goesOn: (name: string, blocks: number) => `${name}: ${blocks === 0 ? 'no blocks' : plural(blocks, 'block')} became final after the fault began.`
   }
 }

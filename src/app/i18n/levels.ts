@@ -5,14 +5,14 @@ const ms = (time: number) => (time < 1000 ? `${Math.round(time)} ms` : `${(time 
 const at = (time: number) => `${(time / 1000).toFixed(3)} s`
 
 export const levelText = {
-  heading: 'Look, break, mend, design.',
+  heading: 'Observe, break, repair, design.',
   lead: (solved: number, all: number) =>
-    solved === 0 ? `${all} levels. Start wherever you like.` : `${solved} of ${all} are solved. Start wherever you like.`,
+    solved === 0 ? `There are ${all} levels. You can play them in any order.` : `You have solved ${solved} of ${all} levels. You can play them in any order.`,
   chapters: {
-    look: ['Look', 'You watch.'],
-    break: ['Break', 'You attack.'],
-    mend: ['Mend', 'You repair.'],
-    design: ['Design', 'You make the rules.']
+    look: ['Observe', 'Watch how nodes agree.'],
+    break: ['Break', 'Attack the network.'],
+    mend: ['Repair', 'Get the network working again.'],
+    design: ['Design', 'Choose the rules.']
   },
   level: (number: number) => `Level ${number}`,
   moves: (done: number, most: number | null) =>
@@ -21,101 +21,101 @@ export const levelText = {
       : done < most
         ? `${plural(most - done, 'move')} left`
         : done === most
-          ? 'no move left'
+          ? 'no moves left'
           : `${plural(done - most, 'move')} too many: undo one`,
-  best: (moves: number) => `It can be done with ${plural(moves, 'move')}.`,
+  best: (moves: number) => `This level can be solved in ${plural(moves, 'move')}.`,
   solved: 'Solved',
   solvedMark: 'solved',
   next: 'Next level',
   all: 'All levels',
   free: 'Free play',
-  first: 'First: what do you think?',
-  said: (answer: string) => `You said: ${answer}`,
-  right: 'That is how it went.',
-  wrong: 'It went otherwise.',
+  first: 'First, make a prediction.',
+  said: (answer: string) => `You predicted: ${answer}`,
+  right: 'That is correct.',
+  wrong: 'That is not what happened.',
 
   titles: {
-    fourthVote: ['The fourth vote', 'Stop time when the first node has enough votes for a block.'],
-    lastToKnow: ['Who knows it last?', 'Choose the node that is the last to know that block #3 is final.'],
-    costlyLoss: ['A costly loss', 'Wren is out. Lose one vote, so that #3 becomes final later.'],
-    freeLoss: ['A loss without a cost', 'Lose one vote for #3, and delay nothing.'],
-    inTime: ['Back in time', 'Bring Wren back, so that it is there when #4 becomes final.'],
-    oneMove: ['One move stops it all', 'Let no block become final for four seconds, with one move.'],
-    fewestOut: ['Knock out the fewest', 'Do the same, but only by knocking nodes out.'],
-    oneHalf: ['Let one side go on', 'Tear the room, so that one side still decides and the other does not.'],
-    stolenTurn: ['Steal a turn', 'Take #4 from whoever is first in line. Nobody may be out.'],
-    twoTruths: ['Two truths', 'Let honest nodes vote for two different blocks of one maker.'],
-    repair: ['The fewest moves', 'The room is torn and Otter is out. Let all five agree again.'],
-    sentTwice: ['The vote that counts', 'One vote is lost. Send a message twice, so that #3 is final in time all the same.'],
-    liar: ['Catch the liar', 'Somebody sends two blocks. Choose who it is.'],
-    slowLink: ['Find the slow one', 'Blocks take too long. Find who is slow, and let it run again.'],
-    fewBack: ['Bring few back', 'Three are out, and nothing becomes final. Bring back as few as you need.'],
-    fewMessages: ['The fewest messages', 'Choose the rules that need the fewest messages for a block.'],
-    noWaiting: ['Nobody waits', 'Fern is out. Choose the rules by which blocks are final soonest all the same.'],
-    slowWins: ['A chance for the slow', 'Otter is slow, and by these rules it never wins. Choose rules by which it does.'],
-    biggerRoom: ['Room for two cheats', 'Two of four say nothing, and nothing goes on. Make the room just large enough.'],
-    twoFinals: ['Two final blocks', 'Break the promise: make two blocks of one height final. It takes cheats.']
+    fourthVote: ['The fourth vote', 'Pause at the moment when the first node has a quorum of votes.'],
+    lastToKnow: ['Last to finalise', 'Choose the last node to learn that block #3 is final.'],
+    costlyLoss: ['A costly loss', 'Wren has crashed. Drop one vote so that block #3 becomes final later.'],
+    freeLoss: ['A harmless loss', 'Drop one vote for block #3 without delaying the block.'],
+    inTime: ['Back in time', 'Restart Wren in time for it to finalise block #4 with the others.'],
+    oneMove: ['One move stops it all', 'With one move, stop blocks from becoming final for four seconds.'],
+    fewestOut: ['The fewest crashes', 'Halt the chain for four seconds by crashing as few nodes as possible.'],
+    oneHalf: ['One side continues', 'Partition the network so that only one side can finalise blocks.'],
+    stolenTurn: ['Steal a turn', 'Stop the first-ranked proposer from winning block #4, without a crash.'],
+    twoTruths: ['Equivocation', 'Make honest nodes vote for two different blocks from one proposer.'],
+    repair: ['The fewest moves', 'The network is partitioned and Otter has crashed. Get all five nodes to agree again.'],
+    sentTwice: ['The vote that counts', 'One vote is dropped. Send a message twice so that block #3 is still final on time.'],
+    liar: ['Catch the Byzantine node', 'One node is sending two different blocks per turn. Choose that node.'],
+    slowLink: ['Find the slow node', 'Blocks are taking too long. Find the slow node and restore its normal speed.'],
+    fewBack: ['The fewest restarts', 'Three nodes have crashed. Restart as few as possible to finalise blocks again.'],
+    fewMessages: ['The fewest messages', 'Choose the rules that need the fewest messages per block.'],
+    noWaiting: ['The shortest wait', 'Fern has crashed. Choose the rules that still finalise blocks fastest.'],
+    slowWins: ['A chance for slow nodes', 'Otter is slow and never wins under these rules. Choose rules that let it win.'],
+    biggerRoom: ['Tolerate two faulty nodes', 'Two of four nodes are silent. Add just enough nodes to finalise blocks again.'],
+    twoFinals: ['Two final blocks', 'Use Byzantine nodes to finalise two different blocks at the same height.']
   },
 
   verdict: {
     fourthVote: (name: string, time: number, off: number) =>
       Math.abs(off) < 1
-        ? `${name} had enough votes at ${at(time)}.`
-        : `${name} has enough votes at ${at(time)}. You are ${ms(Math.abs(off))} too ${off < 0 ? 'early' : 'late'}.`,
-    noHeight: 'Go on until votes are under way.',
+        ? `${name} reached a quorum at ${at(time)}.`
+        : `${name} reaches a quorum at ${at(time)}. You are ${ms(Math.abs(off))} too ${off < 0 ? 'early' : 'late'}.`,
+    noHeight: 'Move forward in time until the nodes start voting.',
     choose: 'Choose a node.',
-    last: (name: string, time: number) => `${name} is the last, at ${at(time)}.`,
-    notLast: (name: string, time: number, later: number) => `${name} knows it at ${at(time)}. ${plural(later, 'node')} ${later === 1 ? 'is' : 'are'} later.`,
-    finalAfter: (height: number, time: number, before: number) => `#${height} is final after ${ms(time)}. Untouched it took ${ms(before)}.`,
-    notFinal: (height: number) => `#${height} does not become final at all.`,
-    loseOne: 'Choose a vote that is under way, and lose it.',
-    outStill: (name: string) => `${name} is still out.`,
-    tooLate: (name: string, height: number, time: number) => `${name} knows #${height} only ${ms(time)} after the clock.`,
-    inTime: (name: string, height: number, time: number) => `${name} knows #${height} ${ms(time)} after the clock.`,
-    pause: (time: number) => `The longest time without a final block is ${ms(time)}.`,
-    onlyOut: 'Only knocking out counts here.',
-    bothOrNone: 'Either both sides decide nothing, or both know it all.',
+    last: (name: string, time: number) => `${name} is the last node to finalise the block, at ${at(time)}.`,
+    notLast: (name: string, time: number, later: number) => `${name} finalises the block at ${at(time)}, but ${plural(later, 'node')} ${later === 1 ? 'is' : 'are'} later.`,
+    finalAfter: (height: number, time: number, before: number) => `Block #${height} becomes final after ${ms(time)}. Without your change it took ${ms(before)}.`,
+    notFinal: (height: number) => `Block #${height} never becomes final.`,
+    loseOne: 'Choose a vote that is in transit and drop it.',
+    outStill: (name: string) => `${name} has not been restarted in time.`,
+    tooLate: (name: string, height: number, time: number) => `${name} finalises block #${height} too late, ${ms(time)} after the round starts.`,
+    inTime: (name: string, height: number, time: number) => `${name} finalises block #${height} on time, ${ms(time)} after the round starts.`,
+    pause: (time: number) => `The longest gap without a new final block is ${ms(time)}.`,
+    onlyOut: 'In this level you may only crash nodes.',
+    bothOrNone: 'So far, no side has finalised a block without the other.',
     oneSide: (deciding: readonly string[]) =>
-      `${listed([...deciding].slice(0, 4), Math.max(0, deciding.length - 4))} decided, and the others did not hear of it.`,
-    nobodyOut: 'Nobody may be out.',
-    turnKept: (name: string) => `${name} was first in line, and its block has won.`,
-    turnStolen: (winner: string, first: string) => `${winner} made #4. ${first} was first in line.`,
-    oneTruth: 'All honest votes went to one block of each maker.',
-    twoTruths: (name: string, height: number) => `${name} made two blocks #${height}, and honest nodes voted for both. Together the two votes convict it.`,
-    agree: (height: number) => `All five know #${height} to be final.`,
-    apart: (most: number, least: number) => `Some are at #${most}, some at #${least}.`,
-    stillLost: (time: number) => `It took ${ms(time)}: somebody had to ask for the missing vote.`,
-    inHalf: (time: number) => `#3 was final after ${ms(time)}.`,
-    honest: (name: string) => `${name} makes one block a turn.`,
-    caught: (name: string, time: number) => `${name} it is. The others had both of its blocks at ${at(time)}, each signed by it.`,
-    pace: (time: number) => `The last blocks took ${ms(time)}.`,
-    nothingFinal: 'Nothing becomes final yet.',
-    goesOn: (here: number, needed: number) => `It goes on: ${here} are here, and a block needs ${needed} votes.`,
+      `${listed([...deciding].slice(0, 4), Math.max(0, deciding.length - 4))} finalised a block that the other side did not see.`,
+    nobodyOut: 'In this level you may not crash any node.',
+    turnKept: (name: string) => `${name} was ranked first, and its block still won.`,
+    turnStolen: (winner: string, first: string) => `${winner} won block #4, although ${first} was ranked first.`,
+    oneTruth: 'Honest nodes have voted for only one block from each proposer so far.',
+    twoTruths: (name: string, height: number) => `${name} proposed two different blocks at height ${height}, and each received honest votes. This is called equivocation, and the two signed blocks prove it.`,
+    agree: (height: number) => `All five nodes agree that block #${height} is final.`,
+    apart: (most: number, least: number) => `Some nodes have finalised block #${most}, while others are still at #${least}.`,
+    stillLost: (time: number) => `The block took ${ms(time)} to become final, because a node had to request the missing vote.`,
+    inHalf: (time: number) => `Block #3 became final after ${ms(time)}.`,
+    honest: (name: string) => `${name} is honest and proposes only one block per turn.`,
+    caught: (name: string, time: number) => `${name} is the Byzantine node. By ${at(time)}, the others had received two different blocks with its signature.`,
+    pace: (time: number) => `The latest block took ${ms(time)} to become final.`,
+    nothingFinal: 'No new blocks are becoming final yet.',
+    goesOn: (here: number, needed: number) => `The chain makes progress again: ${here} nodes are running, and a quorum is ${needed} votes.`,
     messages: (name: string, messages: number, best: string, least: number) =>
       messages <= least
-        ? `${name} needs ${messages} messages for a block, and no other rules need fewer.`
-        : `${name} needs ${messages}. ${best} needs ${least}.`,
+        ? `${name} needs ${messages} messages per block, and no other rules need fewer.`
+        : `${name} needs ${messages} messages per block, but ${best} needs only ${least}.`,
     waits: (name: string, time: number, best: string, least: number) =>
       time <= least
-        ? `With ${name} a block is final after ${ms(time)} on average. No other rules are quicker.`
-        : `With ${name} it takes ${ms(time)} on average. ${best} takes ${ms(least)}.`,
-    comparing: 'The other rules are being tried …',
-    slowNever: (name: string, blocks: number) => `${name} has made none of ${plural(blocks, 'final block')}.`,
-    slowWon: (name: string, made: number, blocks: number) => `${name} has made ${made} of ${plural(blocks, 'final block')}.`,
-    tooSmall: (nodes: number, honest: number, needed: number) => `Of ${nodes} nodes ${honest} take part. It takes ${needed}.`,
-    largeEnough: (nodes: number, needed: number) => `With ${nodes} nodes a block needs ${needed} votes, and as many are honest.`,
-    larger: (nodes: number) => `${nodes} are enough, but fewer would do.`,
-    promiseKept: 'So far every height has one final block at most.',
-    promiseBroken: (time: number) => `Two blocks of one height were final at ${at(time)}. Each side had its own majority, and the cheats were in both.`
+        ? `With ${name}, a block becomes final after ${ms(time)} on average. No other rules are faster.`
+        : `With ${name}, a block becomes final after ${ms(time)} on average, but ${best} takes only ${ms(least)}.`,
+    comparing: 'Simulating the other rules for comparison …',
+    slowNever: (name: string, blocks: number) => `${name} proposed none of the ${plural(blocks, 'final block')}.`,
+    slowWon: (name: string, made: number, blocks: number) => `${name} proposed ${made} of the ${plural(blocks, 'final block')}.`,
+    tooSmall: (nodes: number, honest: number, needed: number) => `${honest} of the ${nodes} nodes are voting, and a quorum is ${needed}.`,
+    largeEnough: (nodes: number, needed: number) => `With ${nodes} nodes, a quorum is ${needed} votes, which is exactly the number of honest nodes.`,
+    larger: (nodes: number) => `The chain makes progress with ${nodes} nodes, but fewer would be enough.`,
+    promiseKept: 'So far, no height has more than one final block.',
+    promiseBroken: (time: number) => `At ${at(time)}, two different blocks were final at the same height. Each had a quorum, because the Byzantine nodes voted for both.`
   },
 
   asks: {
-    oneMove: ['A tear leaves two nodes on one side and three on the other. What happens?', 'The three go on', 'Both sides go on', 'Nobody can decide'],
-    fewestOut: ['How many of five have to be out, so that nothing becomes final?', 'One', 'Two', 'Three'],
-    oneHalf: ['How many of five does a side need to go on?', 'Three', 'Four', 'All five'],
-    fewBack: ['Three of five are out. How many have to come back?', 'One', 'Two', 'All three'],
-    fewMessages: ['Whose rules need the most messages?', 'Everybody makes a block at once', 'One has its turn, the others wait', 'It is the same for all'],
-    biggerRoom: ['How many nodes does a room need, so that two cheats cannot hold it up?', 'Five', 'Six', 'Seven']
+    oneMove: ['A partition leaves two nodes on one side and three on the other. Which side can finalise blocks?', 'The side with three', 'Both sides', 'Neither side'],
+    fewestOut: ['How many of five nodes must crash to stop blocks from becoming final?', 'One', 'Two', 'Three'],
+    oneHalf: ['In a partition of five nodes, how many does one side need to finalise blocks?', 'Three', 'Four', 'All five'],
+    fewBack: ['Three of five nodes have crashed. How many must restart before blocks become final again?', 'One', 'Two', 'All three'],
+    fewMessages: ['Which kind of rule needs the most messages?', 'All nodes propose at the same time', 'One node proposes while the others wait', 'Both need the same number'],
+    biggerRoom: ['How many nodes does a network need so that two Byzantine nodes cannot halt it?', 'Five', 'Six', 'Seven']
   } as Record<string, readonly [question: string, ...answers: string[]] | undefined>
 }
 export type LevelName = keyof typeof levelText.titles

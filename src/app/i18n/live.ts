@@ -6,18 +6,18 @@ const whose = (name: string) => `${name}’s`
 
 export const liveText = {
   won: 'Your block won.',
-  wonWithMeme: 'Your block won, with your meme on it.',
+  wonWithMeme: 'Your block won, and it carries your meme.',
   voted: (name: string) => `You voted for ${whose(name)} block, and it won.`,
-  sent: (name: string) => `You sent a block, and ${whose(name)} won.`,
-  checked: (name: string) => `You checked ${whose(name)} block: it is final.`,
+  sent: (name: string) => `You proposed a block, but ${whose(name)} block won.`,
+  checked: (name: string) => `You verified that ${whose(name)} block is final.`,
   saw: (name: string) => `${whose(name)} block won.`,
-  waits: 'Your block waits for votes.',
-  waitsFor: (name: string) => `${whose(name)} block waits for votes.`,
+  waits: 'Your block is waiting for votes.',
+  waitsFor: (name: string) => `${whose(name)} block is waiting for votes.`,
   few: (names: string[]) => (names.length === 0 ? 'Only you are here now.' : `You and ${listed(names, 0)} are here.`),
-  cut: 'You are on your own now.',
+  cut: 'You are cut off from the other nodes.',
 
-  lead: (name: string, others: number) => `You are ${name}. ${others === 0 ? 'Nobody can hear you.' : `${plural(others, 'other')} can hear you.`}`,
-  lately: 'What happened lately',
+  lead: (name: string, others: number) => `You are ${name}. ${others === 0 ? 'No other node is connected.' : `Your messages reach ${plural(others, 'other node')}.`}`,
+  lately: 'Recent events',
   wonBefore: (height: number) => `Your block #${height} won.`,
   /**
    * Rounds to ten-second steps at first, so that the text does not change while it is being read.
@@ -26,20 +26,20 @@ export const liveText = {
 
   doings: 'What you can do now',
   meme: ['Make a meme', 'For your next block'],
-  memeForNext: ['Make a meme', 'For whoever comes next'],
-  answer: (name: string) => [`Answer ${name}`, 'Shall you be allies?'],
-  ally: ['Find an ally', 'Who suits you, and why'],
-  invite: ['Invite somebody', 'With a code to scan'],
-  cutMe: ['Cut me off', 'Do they go on?'],
-  heal: ['Reconnect', 'Back to the others'],
+  memeForNext: ['Make a meme', 'For the next visitor'],
+  answer: (name: string) => [`Answer ${name}`, 'Alliance offered'],
+  ally: ['Find an ally', 'See who is compatible'],
+  invite: ['Invite someone', 'Show a QR code'],
+  cutMe: ['Cut me off', 'Can the others continue?'],
+  heal: ['Reconnect', 'Rejoin the others'],
   practice: ['Practice nodes', 'They run in your tab'],
   practiceMore: (count: number) => ['One more', `${plural(count, 'practice node')} so far`],
-  practiceComes: 'A practice node joins the table.',
+  practiceComes: 'A practice node is joining the room.',
   /** Actions in the dialog for another node. */
-  ask: 'Ask to be allies',
-  asked: (name: string) => `${name} has your offer.`,
+  ask: 'Propose an alliance',
+  asked: (name: string) => `Your offer was sent to ${name}.`,
   allied: 'You are allies.',
-  give: (name: string) => `Send ${name} an amount`,
+  give: (name: string) => `Send units to ${name}`,
   owned: (amount: string) => `You have ${amount}.`,
   practiceFailed: (why: string) => `The practice node could not start: ${why}`
 } as const

@@ -2,8 +2,8 @@
 import { plural } from './en'
 
 export const numberText = {
-  ambiguous: (typed: string, one: string, other: string) => `“${typed}” can mean ${one} or ${other}. Type the one that you mean.`,
+  ambiguous: (typed: string, one: string, other: string) => `“${typed}” could mean ${one} or ${other}. Enter the one that you mean.`,
   bounds: (places: number, least: string, most: string) =>
-    places === 0 ? `This is a whole number from ${least} to ${most}.` : `This is a number from ${least} to ${most}, with at most ${plural(places, 'decimal')}.`,
-  amount: 'The amount is a number above zero, with at most three decimals, such as 2.5.'
+    places === 0 ? `Enter a whole number from ${least} to ${most}.` : `Enter a number from ${least} to ${most}, with at most ${plural(places, 'decimal place')}.`,
+  amount: 'Enter an amount above zero with at most three decimal places, such as 2.5.'
 }

@@ -3,16 +3,16 @@ import { plural } from './en'
 
 export const pollText = {
   heading: 'Ask the room',
-  lead: 'One question at a time. Everybody’s answer is a transaction, so everybody counts the same.',
+  lead: 'The room can run one poll at a time. Each answer is a transaction on the chain, so every node counts the same result.',
   question: 'Your question',
   option: (n: number) => `Answer ${n}`,
-  more: 'One more answer',
+  more: 'Add an answer',
   send: 'Ask',
-  sent: 'Your question comes with the next block.',
+  sent: 'Your question will appear with the next block.',
   asks: (name: string) => `${name} asks the room`,
   votes: (n: number) => plural(n, 'answer'),
   yours: 'your answer',
-  answered: 'Your answer comes with the next block. You can still change it.',
+  answered: 'Your answer will be counted in the next block. You can still change it.',
   open: (blocks: number) => `Open for ${plural(blocks, 'more block')}.`,
   over: 'This question is closed.'
 }

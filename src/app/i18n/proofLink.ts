@@ -4,9 +4,9 @@ export const proofLinkText = {
   of: (what: string) => `check ${what}`,
   balance: 'this balance',
   transaction: 'this transaction',
-  validators: 'the list of voters',
-  head: 'the final head',
+  validators: 'the list of validators',
+  head: 'the newest final block',
   balanceOf: (name: string) => `the balance of ${name}`,
-  agent: (name: string) => `what the chain keeps of ${name}`,
+  agent: (name: string) => `the on-chain record of ${name}`,
   drama: 'this list'
 }

@@ -7,44 +7,44 @@ import { byteSize } from '../logic/format'
 
 export const returningText = {
   chain: {
-    heading: 'The room has gone on without you',
-    text: 'The room’s authority has finalised other blocks than this tab, usually because its operator forced a restart without you. If you rejoin, you keep your key and the room’s history replaces yours: transfers made only in yours are undone.',
+    heading: 'The room has continued without you',
+    text: 'The room’s authority has finalised different blocks from this tab, usually because its operator forced a restart without you. If you rejoin, you keep your key, but the room’s history replaces yours. Transfers that exist only in your history are undone.',
     do: 'Join the room again'
   },
   room: {
-    heading: 'Today’s room is here',
-    text: 'The server has a new room in place of the one that you are in. You begin there as a new agent; your old key and chain stay in this browser.',
+    heading: 'The server has opened a new room',
+    text: 'The server has replaced your room with a new one, which you can join as a new agent. Your old key and chain stay in this browser.',
     do: 'Join the new room'
   },
   rules: {
-    heading: 'This page is older than the room',
-    text: 'The room has rules that this page does not know, so it cannot follow. Reload it: your key, your chain and your drafts stay.',
+    heading: 'This page is out of date',
+    text: 'The room uses newer rules than this page supports. Reload to update the page. You will keep your key, chain and drafts.',
     do: 'Reload the page'
   },
   earlier: {
     heading: 'A new room since your last visit',
-    text: 'You are in it, as a new agent. Your key and your chain of the earlier room are still in this browser.',
-    do: 'All right'
+    text: 'You have joined the new room as a new agent. Your key and chain from the earlier room are still in this browser.',
+    do: 'OK'
   },
   build: {
     heading: 'There is a newer version of this page',
-    text: 'It came while this tab was open, so parts of the old one are gone. Reload the page: your key, your chain and your drafts stay.',
+    text: 'The site was updated while this tab was open, so parts of the old version can no longer be loaded. Reload the page. You will keep your key, chain and drafts.',
     do: 'Reload the page'
   },
   gap: {
-    heading: 'A part of this page did not arrive',
-    text: 'The connection was gone for a moment. Reload the page to get the part: your key, your chain and your drafts stay.',
+    heading: 'Part of this page did not load',
+    text: 'The connection was interrupted. Reload the page to load the missing part. You will keep your key, chain and drafts.',
     do: 'Reload the page'
   },
   away: {
-    heading: 'A part of this page did not arrive',
-    text: 'The server of this page does not answer. What is open here goes on; this tab tells you when the server is back.',
+    heading: 'Part of this page did not load',
+    text: 'The server is not responding. The parts that have already loaded keep working, and this tab will notify you when the server is back.',
     do: null
   },
   resubmit: 'Join and resubmit my transfers',
   save: 'Save my key and chain',
-  saving: 'Making the file…',
-  saved: (bytes: number) => `Saved, ${byteSize(bytes)}. Whoever has this file can be you: keep it to yourself.`,
+  saving: 'Creating the file…',
+  saved: (bytes: number) => `Saved (${byteSize(bytes)}). Keep this file private, because anyone who has it can act as your agent.`,
   fileName: (name: string) => `quorumble-${name}.node`
 }
 

@@ -2,13 +2,13 @@
 export const roleText = {
   heading: 'Light or full',
   light: 'Light node',
-  watching: 'Light node: it leaves the votes to others',
+  watching: 'Light node: verifies blocks but does not vote',
   full: 'Full node',
   lightText:
-    'Keeps no blocks: it checks the newest final block and every number it shows by signatures. It costs a few kilobytes a minute, takes part in everything else, and does not vote.',
+    'A light node stores no blocks. It uses the validators’ signatures to verify the newest final block and every value that it shows, which takes a few kilobytes a minute. It cannot propose blocks or vote, but can do everything else.',
   takePart:
-    'Memes, allies and transfers work from here as from any node. To make blocks and vote, too, it has to keep the chain: some megabytes an hour. You can go back at any time.',
-  fullText: 'Keeps the chain, executes every block, makes blocks and votes.',
+    'Memes, alliances and transfers all work on a light node. To propose blocks and vote, this device must store the chain, which takes a few megabytes an hour. You can switch back at any time.',
+  fullText: 'A full node stores the chain, executes every block, proposes blocks and votes.',
   become: 'Become a full node',
   takePartNow: 'Vote, too',
   becomeLight: 'Become a light node',

@@ -13,29 +13,29 @@ export const roomText = {
     heading: 'This room',
     name: 'Name',
     family: 'Family',
-    pace: 'Pace',
+    pace: 'Block interval',
     paceValue: (ms: number) => `a block every ${interval(ms)}`,
     membership: 'Membership',
     memberships: {
-      open: ['open', 'Whoever registers counts one. An attacker would only have to register often, which one person can: for people who trust each other.'],
+      open: ['open', 'Each registered agent has one vote. One person can register many agents (a Sybil attack), so use this only among people you trust.'],
       invited: [
         'by invitation',
-        'Whoever is on the authority’s list counts one. An attacker would have to own a third of the invited keys, or the authority’s own.'
+        'Each agent invited by the room’s authority has one vote. An attacker would need a third of the invited keys, or the authority’s key.'
       ],
       stake: [
         'by deposit',
-        'A vote weighs as much as its deposit, once that is 16 blocks old. An attacker would have to own a third of the deposits, and loses them when caught.'
+        'Votes are weighted by deposit, once the deposit is 16 blocks old. An attacker would need a third of all deposits, and would lose them if caught.'
       ],
       space: [
         'by disk space',
-        'A vote weighs what its owner’s plots have shown in the last hundred blocks or so. An attacker would have to keep more than a quarter of the room’s space. (In rooms up to version 5 it is what was registered, which nobody checks.)'
+        'Votes are weighted by the disk space that each agent has proved in roughly the last hundred blocks. An attacker would need more than a quarter of the room’s space. (Up to version 5 of the rules, claimed space counts without being checked.)'
       ]
     } satisfies Record<RoomRules['membership'], [string, string]>,
     authority: 'Authority',
-    nobody: 'nobody',
-    may: 'May change the family and its pace (blocks every 5 seconds are easier to explain), and replace missing validators when there is no quorum.',
-    mayInvite: 'May invite members, change the family, and replace missing validators when there is no quorum.',
-    nobodyMay: 'The rules stay as they are, unless a quorum of the voters changes them.',
+    nobody: 'none',
+    may: 'The authority can change the family of rules and the block interval (5 seconds is easier to follow in class). It can also replace missing validators when there is no quorum.',
+    mayInvite: 'The authority can invite members, change the family of rules, and replace missing validators when there is no quorum.',
+    nobodyMay: 'This room has no authority, so only a quorum of validators can change its rules.',
     recovery: 'Recovery',
     /**
      * For each mode: its name, what it does, and its tolerance in the words of README and PROTOCOL.
@@ -44,18 +44,18 @@ export const roomText = {
       none: ['none', 'Without a quorum the room pauses until enough validators return.', BELOW_A_THIRD],
       proven: [
         'proven',
-        'The authority replaces missing validators once so many have promised to stop voting that the rest cannot form a quorum, even with Byzantine help. Otherwise the room pauses.',
+        'The authority replaces missing validators once so many have committed to stop voting that the others cannot form a quorum, even with Byzantine help. Otherwise the room pauses.',
         BELOW_A_THIRD
       ],
       'crash-safe': [
         'crash-safe',
-        'The authority replaces missing validators once a third of the weight has promised to stop voting. Otherwise the room pauses.',
+        'The authority replaces missing validators once validators with a third of the votes have committed to stop voting. Otherwise the room pauses.',
         'Final blocks survive all crashes and partitions. During a recovery, one Byzantine validator can be enough to fork the chain.'
       ]
     } satisfies Record<RoomRules['recovery'], [string, string, string]>,
     leak: (heights: number, intervalMs: number) => [
-      `leak after ${heights} heights, about ${duration(heights * intervalMs)}`,
-      'The validators that are present then vote alone, if they are more than half of those that have not said goodbye (in rooms of version 3: at least a third).',
+      `inactivity leak after ${heights} non-final blocks, about ${duration(heights * intervalMs)}`,
+      'After that time, the online validators continue without the others, if they are more than half of the validators that have not announced their departure (at least a third in version 3 rooms).',
       'No guarantee once a partition outlasts the leak and any member, even an honest one, has been on both sides.'
     ],
     tolerance: 'Tolerance',
@@ -64,56 +64,56 @@ export const roomText = {
     forcedTolerance: 'No guarantee: blocks finalised elsewhere are lost.',
     trusted: 'The authority is trusted, since it can force a restart.',
     scheduled: (name: string, height: number, blocks: number) =>
-      `Decided: ${name} from #${height} on, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
+      `The room switches to ${name} at block #${height}, ${blocks > 0 ? `in ${plural(blocks, 'block')}` : 'now'}.`,
     change: 'Change the family…',
     admit: 'Invite a member…'
   },
   family: {
     title: 'Change the family',
     intro:
-      'Blocks, balances and members stay. The change begins with an epoch some blocks ahead, so that everybody agrees on it before anybody votes by it. Until then all goes on as it is.',
+      'A family is a set of rules for choosing who proposes each block. Changing it does not affect blocks, balances or members. The change takes effect a few blocks later, so that all nodes agree on it first.',
     pace: 'Seconds between blocks',
     parameters: 'Parameters of this family',
-    parametersNote: 'What is left empty stays as shown. The family’s page on Learn and its README say what each one does.',
-    badPace: 'The pace is a number of seconds from 0.1 to 86400, with at most three decimals.',
+    parametersNote: 'Leave a field empty to keep the value shown. Each parameter is explained in the family’s README.',
+    badPace: 'Enter a block interval from 0.1 to 86400 seconds, with at most three decimal places.',
     slower: {
       prompt: {
         daily: (at: number, inMs: number) =>
-          `After the change the next block comes at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}, and from then on one every day.`,
-        any: (paceMs: number) => `After the change the next block comes within about ${interval(paceMs)}.`,
-        back: (paceMs: number) => `Changing back will wait for one block, up to ${interval(paceMs)}.`
+          `After the change, the next block is due at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}. From then on there is one block a day.`,
+        any: (paceMs: number) => `After the change, the next block is due within about ${interval(paceMs)}.`,
+        back: (paceMs: number) => `Changing back will take one block, which can be up to ${interval(paceMs)}.`
       },
       late: {
         daily: (at: number, inMs: number) =>
-          `After the change the next block comes at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}: at the first midnight that is a whole day after the last block before the change.`,
-        any: (paceMs: number) => `After the change the next block comes one to two times ${interval(paceMs)} after the last one before it.`,
-        back: (paceMs: number, blocks: number) => `Changing back will take up to ${plural(blocks, 'block')}, ${interval(paceMs)} each.`
+          `After the change, the next block is due at 00:00 UTC on ${utcDay(at)}, in about ${duration(inMs)}. That is the first midnight at least a full day after the previous block.`,
+        any: (paceMs: number) => `After the change, the wait for the next block is between ${interval(paceMs)} and twice that long.`,
+        back: (paceMs: number, blocks: number) => `Changing back will take up to ${plural(blocks, 'block')} of ${interval(paceMs)} each.`
       }
     },
-    same: 'These are the rules that are in force. Choose others.',
-    busy: (name: string, height: number) => `A change to ${name} from #${height} on is decided already. The next one can be asked for after it.`,
-    noQuorum: 'Too few voters are here: the change waits until enough voters are back.',
+    same: 'The room already uses these rules. Choose different ones.',
+    busy: (name: string, height: number) => `A change to ${name} is already scheduled for block #${height}. You can request another change after that.`,
+    noQuorum: 'Too few validators are online for a quorum, so the change will wait until enough of them return.',
     do: 'Change it',
-    steps: { sent: 'Sent to the network', block: 'In a block', force: 'In force' },
-    waiting: (blocks: number) => (blocks === 0 ? 'It waits for the next block.' : `It has been waiting for ${plural(blocks, 'block')}.`),
-    late: 'It is in no block, and by now it would come too late for its epoch. Ask for it again.',
-    from: (height: number, blocks: number) => (blocks > 0 ? `From #${height} on, in ${plural(blocks, 'block')}.` : `Since #${height}.`),
-    again: 'Ask again'
+    steps: { sent: 'Sent to the network', block: 'In a block', force: 'In effect' },
+    waiting: (blocks: number) => (blocks === 0 ? 'The change is waiting for the next block.' : `The change has been waiting for ${plural(blocks, 'block')}.`),
+    late: 'The change was not included in a block before its deadline. Request it again.',
+    from: (height: number, blocks: number) => (blocks > 0 ? `Takes effect at block #${height}, in ${plural(blocks, 'block')}.` : `In effect since block #${height}.`),
+    again: 'Request again'
   },
   admit: {
     title: 'Invite a member',
     intro:
-      'Whoever holds this key may become a member: once its node is here it may make blocks and, some epochs later, vote. Their Node screen shows the key.',
+      'Enter the public key from the guest’s Node screen. Once the guest’s node is online, it can propose blocks, and it starts voting a few blocks later.',
     guest: 'Guest',
     peer: (key: string, link: string) => `Key ${key}, connected (${link})`,
     key: 'Public key',
     name: 'Name',
     badKey: 'A public key has 64 hex digits. Copy it from the guest’s Node screen.',
-    known: 'This key belongs to a member already.',
+    known: 'This key already belongs to a member.',
     badName: 'Give the guest a name of 1 to 32 characters.',
     do: 'Invite',
-    sent: (name: string) => `The invitation of ${name} is on its way into a block.`,
-    done: (name: string) => `${name} is on the list, and a member as soon as its node is here.`,
+    sent: (name: string) => `The invitation for ${name} is waiting to be included in a block.`,
+    done: (name: string) => `${name} is invited and becomes a member as soon as their node is online.`,
     another: 'Invite another'
   }
 }

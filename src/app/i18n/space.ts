@@ -8,17 +8,17 @@ const MIB = 1024 * 1024
 const size = (bytes: number): string => `${Math.round(bytes / MIB)} MiB`
 
 export const spaceText = {
-  heading: 'Space',
+  heading: 'Disk space',
   /** Explains what disk space is used for in the current room. */
   lead: ({ counts, votes, share, expectedWaitMs }: SpaceView): string => {
     if (!counts && votes)
-      return `In this room a vote weighs what its owner’s plots have shown lately. Yours have shown ${percent(1000 * (share ?? 0))} of all space.`
-    if (!counts) return 'In this room space decides nothing. A plot that you make now counts as soon as the room changes to Spacetime.'
-    if (share === null || expectedWaitMs === null) return 'In this room whoever keeps more space makes more blocks.'
-    return `You keep ${percent(1000 * share)} of the room’s space: a block about every ${duration(expectedWaitMs)}.`
+      return `In this room, votes are weighted by recently proved disk space. You have proved ${percent(1000 * (share ?? 0))} of the room’s total.`
+    if (!counts) return 'Disk space has no effect in this room. A plot (a file that reserves disk space) will count if the room switches to the Spacetime rules.'
+    if (share === null || expectedWaitMs === null) return 'In this room, nodes that reserve more disk space win more blocks.'
+    return `You have ${percent(1000 * share)} of the room’s disk space, so you can expect to win a block about every ${duration(expectedWaitMs)}.`
   },
   pool: ({ others, shared, part }: NonNullable<SpaceView['pool']>): string =>
-    `You mine together with ${listed(others, 0)}: whoever of you makes a block, ${shared === 1 ? 'the reward' : `${percent(1000 * shared)} of the reward`} is shared by what each has shown lately. Your part is ${percent(1000 * part)} now.`,
+    `You are in a mining pool with ${listed(others, 0)}. When any of you wins a block, ${shared === 1 ? 'the reward' : `${percent(1000 * shared)} of the reward`} is divided according to recently proved disk space. Your share is currently ${percent(1000 * part)}.`,
   /**
    * Explains the room's per-agent limit on space, or returns null if all of the agent's space
    * counts.
@@ -26,48 +26,48 @@ export const spaceText = {
   over: ({ countedBytes, votes, plots }: SpaceView): string | null => {
     const kept = plots.reduce((sum, { leaves }) => sum + 32 * leaves, 0)
     if (countedBytes === null || kept <= countedBytes) return null
-    return `For blocks this room counts ${size(countedBytes)} of one agent, the largest plots first${votes ? '; for votes all of it' : ''}.`
+    return `When choosing proposers, this room counts at most ${size(countedBytes)} per agent, starting with the largest plots${votes ? '. All of your space counts towards your voting weight' : ''}.`
   },
-  small: 'Your agent keeps a small plot by itself. A larger one takes a while to make, once, and then wins more often.',
-  memory: 'This browser keeps no files for this site, so plots are gone with this tab.',
+  small: 'Your agent automatically creates a small plot, a file that reserves disk space. A larger plot takes a while to create, but wins more blocks.',
+  memory: 'This browser does not store files for this site, so your plots are lost when you close this tab.',
   choose: 'Size of a new plot',
   size,
-  threads: 'Made on',
+  threads: 'Create using',
   ofCores: (count: number, cores: number) => `${count} of ${plural(cores, 'processor')}`,
-  make: 'Make a plot',
+  make: 'Create a plot',
   failed: (message: string) => `Nothing was changed. ${message}`,
   list: 'Your plots',
-  name: ({ leaves }: PlotView) => (leaves === 0 ? 'A file that is no plot' : size(32 * leaves)),
+  name: ({ leaves }: PlotView) => (leaves === 0 ? 'Not a valid plot file' : size(32 * leaves)),
   /** @param next The height of the block that is currently being decided. */
   state: ({ state, made, parts, leftMs, onCard, registeredAt, countsFrom, trouble }: PlotView, next: number): string => {
     if (trouble !== null) return trouble
     if (state === 'making')
-      return leftMs === null ? 'begins…' : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', with the graphics card' : ''}`
-    if (state === 'waiting') return made === 0 ? 'waits for its turn' : `stopped at ${Math.floor((100 * made) / parts)} %`
-    if (state === 'checking') return 'is being read through…'
-    if (registeredAt === null) return 'whole; the room hears of it with one of the next blocks'
-    if (countsFrom === null) return 'whole, and known to the room'
-    return countsFrom > next ? `whole; counts from block #${countsFrom} on` : 'at work'
+      return leftMs === null ? 'starting…' : `${Math.floor((100 * made) / parts)} %, ${duration(leftMs)} left${onCard ? ', using the graphics card' : ''}`
+    if (state === 'waiting') return made === 0 ? 'queued' : `stopped at ${Math.floor((100 * made) / parts)} %`
+    if (state === 'checking') return 'verifying…'
+    if (registeredAt === null) return 'complete; will be registered in an upcoming block'
+    if (countsFrom === null) return 'complete and registered'
+    return countsFrom > next ? `complete; counts from block #${countsFrom}` : 'active'
   },
   missing: (leaves: number) =>
-    `The room knows a plot of yours of ${size(32 * leaves)} that is not on this device, where it wins nothing. Make one of this size, and it is the same again.`,
+    `You have a registered plot of ${size(32 * leaves)} that is missing from this device, so it cannot win blocks here. Create a plot of the same size to restore it.`,
   worth: (answerMs: number, computeMs: number) =>
-    `An answer from the disk takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}, computing its leaves instead ${duration(computeMs)}: ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
+    `Answering a challenge from the stored plot takes ${answerMs < 1000 ? `${Math.max(1, Math.round(answerMs))} ms` : duration(answerMs)}. Recomputing the data instead would take ${duration(computeMs)}, which is ${Math.round(computeMs / Math.max(1, answerMs))} times as long.`,
   card: (times: number) => {
-    if (times === 0) return 'The graphics card finds something else in plots than the processor, so it is not asked.'
+    if (times === 0) return 'The graphics card is not used to search plots, because its results differ from the processor’s.'
     return times > 1
-      ? `The graphics card looks through plots ${times.toFixed(1)} times as fast as a processor, and does so from 256 MiB on.`
-      : 'The graphics card looks through plots more slowly than a processor, so it is not asked.'
+      ? `The graphics card searches plots ${times.toFixed(1)} times as fast as the processor, and is used for plots of 256 MiB or more.`
+      : 'The graphics card is not used to search plots, because it is slower than the processor.'
   },
-  mended: (parts: number) => `${plural(parts, 'damaged part')} made again.`,
+  mended: (parts: number) => `Repaired ${plural(parts, 'damaged part')}.`,
   pause: 'Stop',
-  resume: 'Go on',
-  check: 'Read it through',
+  resume: 'Resume',
+  check: 'Verify',
   remove: 'Remove',
-  removeSure: 'Remove for good',
+  removeSure: 'Remove permanently',
   keep: 'Keep it',
   best: (best: SpaceView['best']) =>
-    `Best answer of the last ${plural(best.length, 'block')}: as good as one leaf in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')}.`,
+    `On average, only 1 in ${Math.max(...best.map(({ oneIn }) => oneIn)).toLocaleString('en')} stored values is as good as your best proof in the last ${plural(best.length, 'block')}.`,
   counts: ({ challenges, answers, late }: SpaceView) =>
-    `Since the start: asked ${plural(challenges, 'time')}, answered ${plural(answers, 'time')}${late === 0 ? '' : `, too late ${plural(late, 'time')}`}.`
+    `Since it started, your node has received ${plural(challenges, 'challenge')} and sent ${plural(answers, 'answer')}${late === 0 ? '' : `, and was too late ${plural(late, 'time')}`}.`
 }

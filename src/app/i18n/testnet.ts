@@ -1,10 +1,10 @@
 /** Text for the local testnet card, which runs additional nodes in this browser. */
 export const testnetText = {
-  note: 'Every further tab of this browser is a new agent with a key and a chain of its own. They find each other, with or without a server.',
+  note: 'Each additional tab in this browser is a new agent with its own key and its own copy of the chain. The tabs find each other with or without a server.',
   open: 'Open another node in a new tab',
   add: 'Start another node in this tab',
-  addNote: 'It lives beside this one, in a worker of its own; when one dies, the others go on.',
-  full: 'This tab has as many as it can carry. Open a new tab for more.',
+  addNote: 'Each extra node runs in its own background thread, so the others keep running if one crashes.',
+  full: 'This tab cannot run any more nodes. Open a new tab to add more.',
   starting: 'starting',
   failed: (why: string) => `stopped: ${why}`,
   runs: 'Agent',

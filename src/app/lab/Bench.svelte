@@ -283,8 +283,8 @@
     {:else if lab.chosen !== null}
       {#if 'node' in lab.chosen}<NodeSheet {lab} node={lab.chosen.node} />{:else}<MessageSheet {lab} message={lab.chosen.message} />{/if}
     {:else if isWriting}
-      {#await import('./own/OwnPanel.svelte') then { default: OwnPanel }}
-        <OwnPanel {lab} bind:words onclose={() => (isWriting = false)} oncompare={() => void compareRules()} />
+      {#await import('./own/OwnPanel.svelte') then { default: CustomRulesPanel }}
+        <CustomRulesPanel {lab} bind:words onclose={() => (isWriting = false)} oncompare={() => void compareRules()} />
       {:catch}
         <div class="sheet stack">
           <p role="alert">{labText.own.missing}</p>

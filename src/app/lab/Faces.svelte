@@ -12,7 +12,7 @@
 
   const app = useApp()
   const markOf = (node: string) => markAt(places[Number(node)] ?? Number(node))
-  provideApp({ ...app, session: Object.create(app.session, { view: { value: { markOf } } }) as typeof app.session })
+  provideApp({ ...app, session: Object.create(app.session, { view: { value: { avatarOf: markOf } } }) as typeof app.session })
 </script>
 
 {@render children()}

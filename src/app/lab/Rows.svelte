@@ -35,7 +35,7 @@
   const blocksOf = (trace: Trace): Shown[] =>
     trace.stories.map(story => {
       const { finalAt, maker } = outcomeOf(trace, story)
-      return { height: story.height, struckAt: dueAt(trace, story), finalAt, maker }
+      return { height: story.height, proposedAt: dueAt(trace, story), finalAt, proposer: maker }
     })
   /** A block that is still not final this long after it was due is shown as waiting. */
   const WAITED_MS = 600

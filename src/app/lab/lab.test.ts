@@ -133,7 +133,7 @@ describe('the diagram layout', () => {
         const lanes = layout.nodes.map((_, node) => laneOf(layout, node)).sort((a, b) => a - b)
         expect(
           lanes.every((lane, i) => i === 0 || lane - lanes[i - 1]! > 0.2),
-          `${count} on ${width}`
+          `${count} nodes at width ${width}`
         ).toBe(true)
         const across = layout.isTall ? width : height
         expect(lanes[0]! - layout.node / 2 >= 0 && lanes.at(-1)! + layout.node / 2 <= across).toBe(true)

@@ -33,7 +33,7 @@ describe('fault search', () => {
   it('finds no failure when fewer than a third of the nodes are Byzantine', async () => {
     for (const cheats of [0, 1]) {
       const looking = search(cheats, 5 + cheats)
-      expect(await looking.run(tried => (looking.isOn = tried < 12)), `${cheats} cheats`).toBeNull()
+      expect(await looking.run(tried => (looking.isOn = tried < 12)), `${cheats} Byzantine nodes`).toBeNull()
     }
   }, 120_000)
 

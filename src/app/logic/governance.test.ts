@@ -42,13 +42,13 @@ describe('estimateSlowdown', () => {
   const monday = Date.UTC(2026, 11, 21)
 
   it.each([
-    ['the next midnight after the change, which begins some blocks from now', room, 0],
-    ['with older rules the first midnight that is a whole day after it', older, 1]
+    ['the first midnight after the change takes effect', room, 0],
+    ['the first midnight a full day after the change, under older rules', older, 1]
   ])('expects the first daily block at %s', (_, rules, days) => {
     const firstAt = (now: number) => (slowerPace(rules, 100, now, daily)!.firstAt! - monday) / DAY_MS
     expect(firstAt(monday + 14 * 3_600_000)).toBe(days + 1)
     expect(firstAt(monday + DAY_MS - 60_000)).toBe(days + 1)
-    expect(firstAt(monday + DAY_MS - 10_000), 'the change comes after midnight').toBe(days + 2)
+    expect(firstAt(monday + DAY_MS - 10_000), 'the change takes effect after midnight').toBe(days + 2)
   })
 
   it('returns null unless the new interval is both longer and slow', () => {

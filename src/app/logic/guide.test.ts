@@ -31,8 +31,8 @@ const alliance = (members: string[], change = {}) => ({
 describe('the first-agent guide', () => {
   it('completes a step only when the node reports that it happened', () => {
     expect(advance(GUIDE_START, NOTHING)).toBe(GUIDE_START)
-    expect(advance(GUIDE_START, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default is no agent of one’s own').toBe(GUIDE_START)
-    expect(advance(GUIDE_START, { ...NOTHING, memeThere: true, alliances: [alliance([FERN])] }), 'the agent’s own memes and allies do not count').toBe(
+    expect(advance(GUIDE_START, { ...NOTHING, agent: { program: 'default', attempts: [] } }), 'the default program does not count as the user’s agent').toBe(GUIDE_START)
+    expect(advance(GUIDE_START, { ...NOTHING, memeThere: true, alliances: [alliance([FERN])] }), 'memes and alliances that the agent makes by itself do not count').toBe(
       GUIDE_START
     )
     const started = advance(GUIDE_START, running({ outcome: 'lost', hash: 'ee' }, { outcome: 'open', hash: 'ff' }))
@@ -56,7 +56,7 @@ describe('the first-agent guide', () => {
       offered
     )
     expect(advance(offered, { ...NOTHING, alliances: [alliance([BLOCK, FERN])] }).passed.ally).toBe('done')
-    expect(advance(offered, { ...NOTHING, alliances: [alliance([FERN], { status: 'lapsed' })] }), 'a declined offer is no ally').toBe(offered)
+    expect(advance(offered, { ...NOTHING, alliances: [alliance([FERN], { status: 'lapsed' })] }), 'a declined offer does not count').toBe(offered)
     const accepted = notice(GUIDE_START, { kind: 'accept-alliance', alliance: 'dd'.repeat(32) }, null)
     expect(advance(accepted, { ...NOTHING, alliances: [alliance([FERN])] }).passed.ally).toBe('done')
     expect(notice(GUIDE_START, { kind: 'heartbeat' }, null)).toBe(GUIDE_START)
@@ -73,7 +73,7 @@ describe('the first-agent guide', () => {
     const storage = fakeStorage()
     const first = new Guide(storage)
     expect(first.look(running({ outcome: 'accepted', hash: BLOCK }))).toEqual(['start', 'block'])
-    expect(first.look(running({ outcome: 'accepted', hash: BLOCK })), 'told once').toEqual([])
+    expect(first.look(running({ outcome: 'accepted', hash: BLOCK })), 'each step is reported only once').toEqual([])
     first.notice({ kind: 'accept-alliance', alliance: MEME }, null)
     expect(new Guide(storage).progress).toEqual(first.progress)
     first.restart()

@@ -16,8 +16,8 @@ const quick = { ...playgroundConfig(midnight.defaultConfig(0)), slotMs: SLOT_MS 
 const daily = { ...quick, blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
 
 it.each([
-  ['the next block comes at the next midnight, and the way back waits for one block', PACE_RULES],
-  ['with older rules it comes a day later, and the way back takes as many blocks as were told', PACE_RULES - 1]
+  ['the next midnight, and reverting takes one block', PACE_RULES],
+  ['the midnight after next under older rules, and reverting takes the estimated blocks', PACE_RULES - 1]
 ])('predicts and counts down to the first daily block at %s', (_, schemaVersion) => {
   const parameters = { ...CARRIES_ON, schemaVersion, config: quick, minCommittee: 1, heartbeatTtl: 1000, authority: signerAt(0).publicKey }
   const table = new NodeTable({ founders: 1, parameters, verify: check => verifyZip215(check) })
@@ -31,7 +31,7 @@ it.each([
   const last = tree.final
   expect(last.state!.config).toEqual(daily)
   expect(told.isPrompt).toBe(schemaVersion === PACE_RULES)
-  expect(Math.floor((told.firstAt! - TEST_TIME) / DAY_MS), 'the room began in the evening').toBe(told.isPrompt ? 0 : 1)
+  expect(Math.floor((told.firstAt! - TEST_TIME) / DAY_MS), 'the test starts in the evening').toBe(told.isPrompt ? 0 : 1)
   const round = roundView(table.cores[0]!)!
   expect([round.startAt, round.startAt - round.blockIntervalMs]).toEqual([told.firstAt, last.header.timestamp])
   table.run(told.firstAt! - table.now - 1)

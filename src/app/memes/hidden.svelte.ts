@@ -79,7 +79,7 @@ export class Hidden {
    */
   take(text: string): Result<number> {
     const list = readList(text)
-    if (list === null) return { ok: false, code: 'bad-list', message: 'This is no hide-list. Paste the whole text, as it was copied.' }
+    if (list === null) return { ok: false, code: 'bad-list', message: 'This is not a list of hidden memes. Paste the whole text exactly as it was copied.' }
     const before = this.memes.length + this.creators.length
     this.#keep([...new Set([...this.memes, ...list.memes])], [...new Set([...this.creators, ...list.creators])])
     return { ok: true, value: this.memes.length + this.creators.length - before }

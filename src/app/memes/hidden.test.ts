@@ -19,11 +19,11 @@ describe('sharing a list of hidden memes', () => {
 
   it.each([
     ['nothing', ''],
-    ['no JSON', '<script>'],
-    ['another file', '{"quorumble":"key"}'],
+    ['text that is not JSON', '<script>'],
+    ['JSON in another format', '{"quorumble":"key"}'],
     ['null', 'null'],
-    ['names that are no keys', JSON.stringify({ format: 'quorumble-hide-list-1', memes: ['<img src=x>'], creators: [] })],
-    ['more than anybody hides', JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })]
+    ['a list with entries that are not hex keys', JSON.stringify({ format: 'quorumble-hide-list-1', memes: ['<img src=x>'], creators: [] })],
+    ['an oversized list', JSON.stringify({ format: 'quorumble-hide-list-1', memes: [key('a').repeat(2000)], creators: [] })]
   ])('rejects %s and leaves the current list unchanged', (_, text) => {
     const hidden = new Hidden(null)
     hidden.hide(key('a'))

@@ -38,23 +38,23 @@ describe('checking a picture file’s header before decoding', () => {
     ['gif', gif(20_000, 20_000)],
     ['jpeg', jpeg(20_000, 20_000)],
     ['webp', webpX(20_000, 20_000)],
-    ['webp, lossless', webpLossless(16_384, 16_384)],
+    ['lossless webp', webpLossless(16_384, 16_384)],
     ['a 108-megapixel JPEG', jpeg(12_000, 9000)],
     ['a PNG as large as a photograph', png(8000, 6000)],
-    ['a ribbon', png(20_000, 1)],
-    ['a PNG that lies by wrapping around', png(0xffff_ffff, 0xffff_ffff)]
+    ['a very wide PNG that is one pixel high', png(20_000, 1)],
+    ['a PNG whose pixel count overflows 32 bits', png(0xffff_ffff, 0xffff_ffff)]
   ])('rejects a picture with too many pixels: %s', (_, head) => expect(pictureFault(1000, head)).toBe('too-many-pixels'))
 
   it.each([
     ['an SVG', bytesOf('<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"></svg>')],
-    ['a page', bytesOf('<!doctype html><script>alert(1)</script>')],
-    ['an SVG behind a mark', bytesOf([0xef, 0xbb, 0xbf], '<svg onload=alert(1)>')],
+    ['an HTML page', bytesOf('<!doctype html><script>alert(1)</script>')],
+    ['an SVG with a byte order mark', bytesOf([0xef, 0xbb, 0xbf], '<svg onload=alert(1)>')],
     ['a zip', bytesOf('PK', [3, 4])],
-    ['nothing', new Uint8Array(0)],
-    ['half a PNG', png(10, 10).subarray(0, 20)],
-    ['a picture without width', png(0, 10)],
-    ['a JPEG without a size', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
-    ['a JPEG whose segment has no length', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
+    ['an empty file', new Uint8Array(0)],
+    ['a truncated PNG', png(10, 10).subarray(0, 20)],
+    ['a picture with zero width', png(0, 10)],
+    ['a JPEG without dimensions', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(16))],
+    ['a JPEG with a zero-length segment', bytesOf([0xff, 0xd8, 0xff, 0xe0], u16(0), new Array<number>(40).fill(0xff))]
   ])('rejects %s as not a picture', (_, head) => expect(pictureFault(1000, head)).toBe('not-a-picture'))
 
   it.each([

@@ -22,7 +22,7 @@
 
   const { simulation } = session
   const nodes = $derived(simulatedNodes(session.sim.nodes, session.sim.agents))
-  const words = $derived(familyText(simulation.rules))
+  const family = $derived(familyText(simulation.rules))
   const seed = $derived(session.sim.seed.toString(16))
   const seedLink = () => `${location.origin}${location.pathname}${simulationQuery(session.sim.seed, simulation.rules)}`
 
@@ -48,7 +48,7 @@
 <section class="card stack wide" aria-label={t.experiment.rules}>
   <h2>{t.experiment.rules}</h2>
   <FamilyChoice families={session.sim.status?.room.families ?? []} rules={simulation.rules} onchoose={rules => void simulation.playBy(rules)} />
-  <p>{t.now.lead(words.rule)}</p>
+  <p>{t.now.lead(family.rule)}</p>
   <p class="muted small seed">{t.now.simSeed} <code>{seed}</code> <CopyButton text={seedLink} what={t.now.copySeed} /></p>
 </section>
 <Feed view={session.sim} wallClock={false} />

@@ -28,8 +28,8 @@
 {:else}
   {#await import('./learn/Messages.svelte')}
     <p class="muted">{t.loadingScreen}</p>
-  {:then { default: Messages }}
-    <Messages entry={route.entry} />
+  {:then { default: MessageCatalogue }}
+    <MessageCatalogue entry={route.entry} />
   {:catch}
     <p role="alert">{t.screenFailed}</p>
   {/await}

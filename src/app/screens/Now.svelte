@@ -37,7 +37,7 @@
     {/if}
   {/snippet}
   {#snippet act()}
-    {#if session.live}{#await PIECES.doings() then { default: Doings }}<Doings {nodes} />{/await}{:else}<JoinPanel />{/if}
+    {#if session.live}{#await PIECES.doings() then { default: LiveActions }}<LiveActions {nodes} />{/await}{:else}<JoinPanel />{/if}
   {/snippet}
 </RoomPicture>
 {#if !session.live && session.simulation.failure !== null}<p class="card" role="alert">{t.now.simFailed(session.simulation.failure)}</p>{/if}
@@ -48,7 +48,7 @@
   <div class="ways">
     <a href="#/experiment">{t.now.tryOut}</a>
     {#if !session.settings.guided}<a href="#/agent" onclick={() => session.settings.change({ guided: true })}>{t.now.guide}</a>{/if}
-    {#await PIECES.letters() then { default: Letters }}<Letters />{/await}
+    {#await PIECES.letters() then { default: ClassCodeEntry }}<ClassCodeEntry />{/await}
   </div>
 {/if}
 <Feed {view} wallClock={session.live} />

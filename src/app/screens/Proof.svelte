@@ -79,7 +79,7 @@
    * @param showFailure Whether to jump to the first failing step, or to the first step if none
    *   fails.
    */
-  async function check(next: string[], go: boolean) {
+  async function check(next: string[], showFailure: boolean) {
     const mine = ++run
     busy = 'checking'
     const result = await connection.api.check(next.at(-1)!)
@@ -92,7 +92,7 @@
     problem = ''
     versions = next
     report = result.value
-    if (go) current = result.value.failed ?? 0
+    if (showFailure) current = result.value.failed ?? 0
     else current = Math.min(current, result.value.steps.length - 1)
   }
 

@@ -327,8 +327,8 @@ describe('seedOf', () => {
 })
 
 it.each([
-  ['follows the server to a new room as a newcomer', null, 'bb'],
-  ['stays in its room if it was registered meanwhile', 3, 'aa']
+  ['follows the server to a new room if it is not registered', null, 'bb'],
+  ['stays in its room if it was registered while hidden', 3, 'aa']
 ])('a hidden tab with a stale view of its server connection %s', async (_, registeredLater, expected) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())

@@ -38,25 +38,25 @@ describe('explanation of a block’s status', () => {
   it('explains a final block by its smallest ticket and its vote count', () => {
     const { question, sentence, steps, help } = about({})
     expect(question).toBe('Why did Moth-42’s block win?')
-    expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were second.')
-    expect(steps.map(({ title }) => title)).toEqual(['6 blocks were sent.', 'Moth-42 was first in line.', '5 of 6 votes made it final.', 'So it is final.'])
+    expect(sentence).toBe('Moth-42 drew the smallest ticket and won; you were ranked second.')
+    expect(steps.map(({ title }) => title)).toEqual(['6 blocks were proposed.', 'Moth-42 was ranked first among the proposers.', 'The block was finalised with 5 of 6 votes.', 'The block is therefore final.'])
     expect(steps[2]!.faces?.map(({ name }) => name)).toEqual(signatures(5).map(({ name }) => name))
     expect(help).toBeNull()
   })
 
   it('names the later block whose votes finalised this one', () => {
     const finalisation = { ...detail.finalisation, height: 10 }
-    expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe('It became final together with block #10, which builds on it.')
+    expect(about({ detail: { ...detail, finalisation } }).steps[2]!.title).toBe('The block became final together with block #10, which builds on it.')
   })
 
   it('gives no vote count when this tab has not seen the votes', () => {
     const { steps } = about({ block: { ...block, notarisedWeight: 0, finalisedWeight: 0 }, detail: { ...detail, finalisation: null } })
-    expect(steps[2]).toEqual({ state: 'done', title: 'Enough voted for it.', text: expect.stringContaining('no list') })
+    expect(steps[2]).toEqual({ state: 'done', title: 'A quorum finalised a block at this height.', text: expect.stringContaining('no list') })
   })
 
   it('gives the vote count but lists no voters on a light node', () => {
     const { steps } = about({ detail: null, agents: [] })
-    expect(steps.map(({ title }) => title).slice(0, 3)).toEqual(['Moth-42 sent a block.', 'Moth-42 was first in line.', '6 of 6 votes made it final.'])
+    expect(steps.map(({ title }) => title).slice(0, 3)).toEqual(['Moth-42 proposed a block.', 'Moth-42 was ranked first among the proposers.', 'The block was finalised with 6 of 6 votes.'])
     expect(steps.some(({ faces }) => faces !== undefined)).toBe(false)
   })
 
@@ -68,7 +68,7 @@ describe('explanation of a block’s status', () => {
       quorum: { validators: 6, weight: 6, present: 4, needed: 5 }
     })
     expect(question).toBe('Why is Moth-42’s block not final yet?')
-    expect(sentence).toBe('One vote is missing. It takes 5 of 6.')
+    expect(sentence).toBe('One vote is missing. A quorum is 5 of 6.')
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing', 'later'])
     expect(steps[2]!.faces?.filter(({ here }) => !here).map(({ name }) => name)).toEqual(['Quill-3', 'Otter-61'])
     expect(help).toContain('Quill-3 and Otter-61')
@@ -76,16 +76,16 @@ describe('explanation of a block’s status', () => {
 
   it('gives no advice when a pending block’s validators are all online', () => {
     const { sentence, help } = about({ block: { ...block, status: 'notarised', notarisedWeight: 6, finalisedWeight: 3 } })
-    expect(sentence).toBe('2 votes are missing. It takes 5 of 6.')
+    expect(sentence).toBe('2 votes are missing. A quorum is 5 of 6.')
     expect(help).toBeNull()
   })
 
   it.each([0, 5])('reports the room’s missing votes for a block above a stalled round (total weight %i)', totalWeight => {
     const ahead = { ...block, status: 'tentative' as const, notarisedWeight: 0, finalisedWeight: 0, totalWeight }
     const { sentence, steps } = about({ block: ahead, quorum: { validators: 5, weight: 5, present: 3, needed: 4 } })
-    expect(sentence).toBe('One vote is missing. It takes 4 of 5.')
-    expect(steps[2]!.title).toBe('3 of 5 are here.')
-    expect(about({ block: ahead, quorum: { validators: 5, weight: 5, present: 5, needed: 4 } }).sentence).toContain('by itself')
+    expect(sentence).toBe('One vote is missing. A quorum is 4 of 5.')
+    expect(steps[2]!.title).toBe('Online validators hold 3 of 5 votes.')
+    expect(about({ block: ahead, quorum: { validators: 5, weight: 5, present: 5, needed: 4 } }).sentence).toContain('automatically')
   })
 
   it('names the winning block when explaining a block that lost', () => {
@@ -93,7 +93,7 @@ describe('explanation of a block’s status', () => {
     const lost = about({ block: { ...block, status: 'stale', proposer: own.publicKey, proposerName: own.name }, instead: block })
     expect(lost.question).toBe('Why did your block lose?')
     expect(lost.sentence).toContain('Moth-42 drew the smallest ticket')
-    expect(lost.steps.at(-1)!.title).toBe('Moth-42’s block became final in this place.')
+    expect(lost.steps.at(-1)!.title).toBe('Moth-42’s block became final at this height.')
   })
 
   it('explains that a disqualified proposer signed two different blocks', () => {
@@ -123,13 +123,13 @@ describe('explanation of a stalled room', () => {
 
   it('counts the missing votes and names the authority that could force a restart', () => {
     const { question, sentence, steps, help } = about(founder(0))
-    expect([question, sentence]).toEqual(['Why does nothing become final?', '2 votes are missing, because nodes are away.'])
-    expect(steps[2]!.text).toBe('Moth-42 opened this room and could force a restart without them, which may lose final blocks.')
+    expect([question, sentence]).toEqual(['Why are no blocks becoming final?', '2 votes are missing, because too many validators are offline.'])
+    expect(steps[2]!.text).toBe('Moth-42 opened this room and could force a restart without the missing validators, which may lose final blocks.')
     expect(help).toContain('Wren-88, Quill-3 and Otter-61')
   })
 
   it('addresses the user directly when the user is the authority', () => expect(about(founder(1)).steps[2]!.text).toMatch(/^You opened this room/))
-  it('reports that the authority is offline', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is away/))
+  it('reports that the authority is offline', () => expect(about(founder(5)).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/))
   it('suggests opening another tab when the room has no server', () => expect(about(founder(5), true).help).toContain('open another tab'))
   it('suggests only reconnecting when the user has cut this tab off', () => {
     const { sentence, help, steps } = aboutRoom({ status: stuck, agents: away, ownNetwork: false, isCut: true })
@@ -140,12 +140,12 @@ describe('explanation of a stalled room', () => {
   it('names the authority that started a recovery and then went offline', () => {
     const called: Status = { ...status, reasonCode: 'called', reason: 'It had just asked.', room: { ...status.room, authority: founder(5) } }
     const { question, sentence, steps, help } = aboutRoom({ status: called, agents, ownNetwork: false, isCut: false })
-    expect([question, sentence]).toEqual(['Why does nothing become final?', 'It had just asked.'])
+    expect([question, sentence]).toEqual(['Why are no blocks becoming final?', 'It had just asked.'])
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
     expect(help).toContain('Otter-61')
   })
   it('advises restarting an offline authority, or opening a tab if the room has no server', () => {
-    expect(about(founder(5)).help).toBe('ask whoever runs Otter-61 to start it again.')
+    expect(about(founder(5)).help).toBe('ask the person who runs Otter-61 to start it again.')
     const called: Status = { ...status, reasonCode: 'called', room: { ...status.room, authority: founder(5) } }
     expect(aboutRoom({ status: called, agents, ownNetwork: true, isCut: false }).help).toContain('open another tab')
   })
@@ -159,17 +159,17 @@ describe('explanation of a stalled room', () => {
         isCut: false
       })
     const gone = phone({}, false)
-    expect([gone.question, gone.steps[1]!.title]).toEqual(['Why does nothing become final?', expect.stringMatching(/^Otter-61 opened this room and is away/)])
+    expect([gone.question, gone.steps[1]!.title]).toEqual(['Why are no blocks becoming final?', expect.stringMatching(/^Otter-61 opened this room and is offline/)])
     expect(gone.help).toContain('Otter-61')
-    expect(phone({}, true)).toMatchObject({ help: null, steps: [{}, { title: expect.stringContaining('cannot be seen') }] })
-    expect(phone({ quorum: stuck.quorum }, false).steps[2]!.text).toMatch(/^Otter-61 opened this room and is away/)
+    expect(phone({}, true)).toMatchObject({ help: null, steps: [{}, { title: expect.stringContaining('cannot see') }] })
+    expect(phone({ quorum: stuck.quorum }, false).steps[2]!.text).toMatch(/^Otter-61 opened this room and is offline/)
   })
   it('shows when the stall began, and omits the quorum size for a single validator', () => {
     const noon = new Date(2026, 5, 1, 12, 4).getTime()
     expect(whyText.time(noon, noon + 60_000)).toBe('12:04')
     expect(whyText.time(noon, noon + 86_400_000)).toContain('1 Jun')
-    expect(whyText.room.banner('12:04', 1, 1, 1)).toBe('Nothing has become final since 12:04: one vote is missing.')
-    expect(whyText.room.banner(null, 2, 5, 6)).toBe('Nothing becomes final: 2 votes are missing. It takes 5 of 6.')
+    expect(whyText.room.banner('12:04', 1, 1, 1)).toBe('No block has become final since 12:04: one vote is missing.')
+    expect(whyText.room.banner(null, 2, 5, 6)).toBe('No blocks are becoming final: 2 votes are missing. A quorum is 5 of 6.')
   })
   it('reports a paused room even if enough validators are reachable', () => {
     const paused = { since: 1, missing: [], newcomers: 0 }
@@ -189,13 +189,13 @@ describe('explanation of whether this tab votes', () => {
 
   it('shows a newcomer the height at which it starts voting', () => {
     const { question, sentence, steps } = about({ validator: false, seat: { ...status.seat, votesFrom: 17 } })
-    expect(question).toBe('Why do I not vote yet?')
+    expect(question).toBe('Why can I not vote yet?')
     expect(sentence).toContain('#17')
     expect(steps.map(({ state }) => state)).toEqual(['done', 'done', 'missing'])
   })
   it('treats an agent that is marked as away as not voting', () => {
     const { question, sentence } = about({ reasonCode: 'resting', reason: 'This agent says that it is away.', eligible: false })
-    expect([question, sentence]).toEqual(['Why do I not vote yet?', 'This agent says that it is away.'])
+    expect([question, sentence]).toEqual(['Why can I not vote yet?', 'This agent says that it is away.'])
   })
   it('explains that a light node does not vote and how to change that', () => {
     const { steps, help } = about({ role: 'light', reasonCode: 'light', validator: false, eligible: false })

@@ -51,6 +51,6 @@ describe('auditBlock', () => {
     expect(changesBetween(room.state, room.state)).toEqual([])
     const copy = new Room(4).say(room.meme(0, 'x')).network.tree.final.state!
     expect(toHex(State.hashTreeRoot(State.toValueFromViewDU(copy.view)))).toBe(toHex(parent.state!.root))
-    expect(changesBetween(copy, parent.state!), 'other nodes, same content').toEqual([])
+    expect(changesBetween(copy, parent.state!), 'distinct objects with equal content').toEqual([])
   })
 })

@@ -43,7 +43,7 @@ export function auditBlock(
   step('start', null, edit.preview())
   const context = { state: edit, height: parent.height + 1, genesis: rules.genesis, networkId: rules.networkId }
   for (const transaction of transactions) {
-    assert(checkTransaction(context, transaction) === null, 'an executed block holds valid transactions')
+    assert(checkTransaction(context, transaction) === null, 'an executed block must contain only valid transactions')
     applyTransaction(context, transaction)
     step('transaction', transaction, edit.preview())
   }

@@ -54,7 +54,7 @@ describe('BlockTree.add', () => {
     expect(add(altered(network, block, { height: 0 }))).toMatchObject({ code: 'below-final' })
     const first = add(block)
     const second = add(block)
-    expect(first.ok && second.ok && first.value === second.value, 'the same block twice is one entry').toBe(true)
+    expect(first.ok && second.ok && first.value === second.value, 'adding a block twice returns the same entry').toBe(true)
     expect(tree.size).toBe(2)
   })
 
@@ -82,7 +82,7 @@ describe('BlockTree.add', () => {
     for (let i = 0; i < MAX_PROPOSALS_PER_HEIGHT; i++) expect(add(i).ok).toBe(true)
     expect(add(1000)).toMatchObject({ code: 'height-full' })
     expect(network.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
-    expect(add(1000, true), 'what a quorum has voted for is always taken').toMatchObject({ ok: true })
+    expect(add(1000, true), 'a block certified by a quorum is always accepted').toMatchObject({ ok: true })
     // Once the parent is executed, out-of-turn blocks are evicted one by one, and the valid,
     // executed block stays.
     addBlock(network.tree, parent)
@@ -101,7 +101,7 @@ describe('BlockTree.add', () => {
       const other = altered(network, flood, { timestamp: TEST_TIME + 2000 * (i + 1) })
       network.tree.add(other.hashBytes, other.header, other.signature, null, 0)
     }
-    expect(network.tree.at(1), 'two are evidence').toHaveLength(MAX_TWINS)
+    expect(network.tree.at(1), 'two blocks suffice as evidence').toHaveLength(MAX_TWINS)
     const honest = makeBlock(network, network.tree.final, { rank: 0 })
     expect(network.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
   })
@@ -142,10 +142,10 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     expect(made.tree.add(first.hashBytes, first.header, first.signature, first.transactions, 0)).toMatchObject({ ok: true })
     expect(
       made.tree.at(1).some(({ header }) => header.rank === 1),
-      'one of the worst has gone'
+      'eviction spares the better rank'
     ).toBe(true)
     expect(made.tree.at(1).filter(({ header }) => header.rank === 2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT / 2 - 1)
-    expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0, alwaysWanted), 'its own node keeps it').toMatchObject({ ok: true })
+    expect(made.tree.add(last.hashBytes, last.header, last.signature, last.transactions, 0, alwaysWanted), 'a wanted block is always accepted').toMatchObject({ ok: true })
   })
 
   it('accepts a child of a certified block when executed blocks on other parents fill the height', () => {
@@ -198,7 +198,7 @@ describe('eviction under a flood of plausible blocks (R3)', () => {
     const on = (parent: BlockEntry, number: number) => headerOnly(made, { ...honest, header: { ...honest.header, parent: parent.hashBytes } }, number, 0)
     for (const [i, parent] of parents.entries()) for (const liar of [0, 1]) on(parent, 1000 + 2 * i + liar)
     const below = on(made.tree.at(2)[0]!, 5000)
-    expect(below, 'a wrong height').toMatchObject({ code: 'bad-height' })
+    expect(below, 'the height does not follow the parent').toMatchObject({ code: 'bad-height' })
     expect(made.tree.at(2)).toHaveLength(MAX_PROPOSALS_PER_HEIGHT)
     expect(made.tree.add(honest.hashBytes, honest.header, honest.signature, honest.transactions, 0)).toMatchObject({ ok: true })
   })
@@ -283,7 +283,7 @@ describe('timestamp grid (R10)', () => {
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 2000)).toBe(TEST_TIME + 2000)
     expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME + 9999)).toBe(TEST_TIME + 8000)
-    expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME - 50_000), 'a clock that goes slow').toBe(TEST_TIME + 2000)
+    expect(gridTimestamp(TEST_TIME, 2000, state, TEST_TIME - 50_000), 'the local clock is behind').toBe(TEST_TIME + 2000)
   })
 
   it('gives all proposers within one interval the same timestamp', () => {

@@ -70,7 +70,7 @@ export class BlockTree {
     readonly rules: ChainRules,
     root: BlockEntry
   ) {
-    assert(root.state !== null, 'the root has a state')
+    assert(root.state !== null, 'the root block must have a state')
     this.#final = root
     this.states.put(root.state)
     this.#insert(root)
@@ -150,11 +150,11 @@ export class BlockTree {
       const siblings = this.at(header.height)
       const beside = siblings.filter(other => other.parent === parent.hash)
       const isOwn = (other: BlockEntry): boolean => equalBytes(other.header.proposer, header.proposer)
-      if (beside.filter(isOwn).length >= MAX_TWINS) return fail('equivocator', 'two blocks of this proposer are evidence enough')
+      if (beside.filter(isOwn).length >= MAX_TWINS) return fail('equivocator', 'this proposer already has two blocks on this parent, which prove equivocation')
       const isTrunk = (hash: string): boolean => hash === this.#final.hash || isWanted(header.height - 1, hash)
       const isOnTrunk = isTrunk(parent.hash)
       if (!isOnTrunk && siblings.filter(isOwn).length >= MAX_PROPOSALS_OF_ONE)
-        return fail('height-full', 'this proposer has a block on more parents than there can be')
+        return fail('height-full', 'this proposer has reached its limit of blocks at this height')
       const rivals = isOnTrunk ? beside : siblings.length < MAX_PROPOSALS_PER_HEIGHT ? [] : siblings.filter(other => !isTrunk(other.parent))
       const holdsWanted = (other: BlockEntry): boolean =>
         isWanted(other.height, other.hash) || other.children.some(hash => holdsWanted(this.#blocks.get(hash)!))
@@ -269,7 +269,7 @@ export class BlockTree {
    * Attaches the state computed while building this node's own block, to avoid executing it again.
    */
   adoptState(entry: BlockEntry, state: WorldState): void {
-    assert(equalBytes(state.root, entry.header.stateRoot), 'adopted state has the promised root')
+    assert(equalBytes(state.root, entry.header.stateRoot), 'an adopted state must match the state root in the header')
     entry.state ??= state
     this.states.put(state)
     this.rules.executions?.made(entry.hash, state)
@@ -320,7 +320,7 @@ export class BlockTree {
    * @returns The unfinalised blocks that were dropped, excluding the new root itself.
    */
   reroot(root: BlockEntry): BlockEntry[] {
-    assert(root.state !== null && root.height > this.#final.height, 'the new root has a state and moves finality forward')
+    assert(root.state !== null && root.height > this.#final.height, 'a new root must have a state and be above the final block')
     const dropped = [...this.#open].filter(({ hash }) => hash !== root.hash)
     this.#open.clear()
     this.#blocks.clear()
@@ -402,6 +402,6 @@ export function genesisHeader(time: number, state: WorldState): Header {
 
 export function hashBytesOf(hash: string): Uint8Array {
   const bytes = fromHex(hash)
-  assert(bytes?.length === 32, 'a block hash is 32 bytes of hex')
+  assert(bytes?.length === 32, 'a block hash must be 32 bytes of hex')
   return bytes
 }

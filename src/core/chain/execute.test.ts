@@ -30,7 +30,7 @@ describe('buildBlock transaction selection', () => {
     const two = sizeOf(small[0]!) + sizeOf(small[1]!)
     expect(build(small, { maxBytes: two }).transactions).toEqual(small.slice(0, 2))
     expect(build(small, { maxBytes: two - 1 }).transactions).toEqual(small.slice(0, 1))
-    expect(build(small, { maxBytes: two }).skipped).toEqual({ full: 2, refused: 0 })
+    expect(build(small, { maxBytes: two }).skipped).toEqual({ full: 2, rejected: 0 })
   })
 
   it('includes no more transactions than the count limit', () => {
@@ -71,6 +71,6 @@ describe('buildBlock transaction selection', () => {
     const broke = compose.transfer(networkId, signers[0]!, 0, signers[1]!.publicKey, 10n ** 15n)
     const built = build([broke, ...small.slice(1)])
     expect(built.transactions).toEqual(small.slice(1))
-    expect(built.skipped).toEqual({ full: 0, refused: 1 })
+    expect(built.skipped).toEqual({ full: 0, rejected: 1 })
   })
 })

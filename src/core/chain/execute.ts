@@ -103,7 +103,7 @@ function pay(edit: StateEdit, rules: ChainRules, parent: WorldState, header: Pla
   let left = before + fees
   for (const { to, amount } of rules.familyOf(parent).payouts(parent, header.proposer, fees, before)) {
     const record = edit.agent(to)
-    assert(record !== null && amount >= 0n && amount <= left, 'payouts go to agents and stay within what is there')
+    assert(record !== null && amount >= 0n && amount <= left, 'a payout must go to a registered agent and not exceed the available funds')
     const shared = equalBytes(to, header.proposer) ? shareReward(edit, record, amount) : 0n
     edit.update(to, { balance: record.balance + amount - shared })
     left -= amount
@@ -140,13 +140,13 @@ function settleTurns(edit: StateEdit, rules: ChainRules, parent: WorldState, hea
   const missed = rules.familyOf(parent).missed(parent, header)
   for (const publicKey of missed) {
     const record = edit.agent(publicKey)
-    assert(record !== null, 'a ranked proposer is registered')
+    assert(record !== null, 'a ranked proposer must be registered')
     const penalty = record.balance < rules.genesis.missedSlotPenalty ? record.balance : rules.genesis.missedSlotPenalty
     edit.update(publicKey, { missed: record.missed + 1, balance: record.balance - penalty })
     edit.treasury += penalty
   }
   const record = edit.agent(header.proposer)
-  assert(record !== null, 'a proposer is registered')
+  assert(record !== null, 'the proposer must be registered')
   edit.update(header.proposer, { blocksMade: record.blocksMade + 1, missed: 0, lastActivity: header.height })
   if (missed.length > 0) recordDrama(edit, 'leaderMissed', header.height, missed)
   const silence = header.timestamp - parent.timestamp
@@ -260,7 +260,7 @@ export function buildBlock(
   })
   const vrf = author.prove(vrfInput(rules.networkId, parent))
   const output = rules.vrf.output(vrf)
-  assert(output !== null, 'an author makes proofs')
+  assert(output !== null, 'the author must produce a well-formed VRF proof')
   const seed = nextSeed(parent, output)
   const txRoot = transactionRoot(transactions)
   const placed: PlacedHeader = { height, parent: parentHash, timestamp, proposer: author.publicKey, rank: turn.rank, txRoot, vrf, seed, claim: turn.claim }
@@ -305,7 +305,7 @@ export function checkHeader(rules: ChainRules, parent: WorldState, parentHash: U
   const turn = rules.familyOf(parent).checkTurn(parent, header)
   if (turn !== null) return turn
   const output = rules.vrf.verify(header.proposer, vrfInput(rules.networkId, parent), header.vrf)
-  if (output === null) return fail('bad-vrf', 'the proof of the random number does not hold')
+  if (output === null) return fail('bad-vrf', 'the VRF proof is invalid')
   return equalBytes(header.seed, nextSeed(parent, output)) ? null : fail('bad-seed')
 }
 

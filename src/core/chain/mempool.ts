@@ -110,7 +110,7 @@ export class Mempool {
     if (this.#byId.has(id)) return fail('duplicate')
     const others = this.#lineOf(sender)
     const rival = others.find(other => other.transaction.nonce === transaction.nonce)
-    if (rival !== undefined && rival.feeRate >= entry.feeRate) return fail('nonce-taken', 'another transaction with this nonce pays as much')
+    if (rival !== undefined && rival.feeRate >= entry.feeRate) return fail('nonce-taken', 'a pending transaction with this nonce pays at least as much per byte')
     if (rival === undefined && others.length >= this.limits.perSender) return fail('mempool-sender-full')
     if (rival === undefined && this.#byId.size >= this.#capacity && !this.#evictFor(entry)) return fail('mempool-full')
     if (rival !== undefined) this.remove(rival.id)

@@ -122,7 +122,7 @@ describe('RoundRecord vote counting', () => {
     expect(count(record, 0, 200)).toBe('too-many')
     expect(record.notarise.size).toBe(MAX_HASHES_PER_VOTER)
     expect(count(record, 1, 200)).toBeNull()
-    expect(count(record, 0, 200), 'a hash that others brought costs nothing more').toBeNull()
+    expect(count(record, 0, 200), 'a hash introduced by another voter does not count against the limit').toBeNull()
   })
 
   it('counts votes for known blocks beyond that limit, because an honest node may notarise that many (R3)', () => {

@@ -63,7 +63,7 @@ export function certificateWeight({ signatures }: Certificate, { weights }: Memb
 export function checkCertificate(certificate: Certificate, set: ValidatorSet): Failure | null {
   const weight = certificateWeight(certificate, set)
   if (weight === null) return fail('certificate-stranger', 'signed by someone outside the validator set of that height')
-  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is no quorum`)
+  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
 }
 
 export const byVoter = (votes: Iterable<Vote>): Vote[] => [...votes].sort((a, b) => compareBytes(a.voter, b.voter))

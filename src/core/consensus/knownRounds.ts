@@ -224,4 +224,4 @@ export class KnownRounds {
 const BELOW_FINAL = fail('below-final')
 const NOT_A_MEMBER = fail('not-a-member')
 const DUPLICATE = fail('duplicate')
-const UNKNOWN_SET = fail('unknown-set', 'the validator set of that height is not final here')
+const UNKNOWN_SET = fail('unknown-set', 'the validator set of that height is not yet final on this node')

@@ -75,7 +75,7 @@ class Seat {
         0,
         action.row
       ),
-      'the rules ask for nothing that the guard refuses (R6)'
+      'the rules must not request a vote that the vote guard rejects (R6)'
     ).toEqual({ ok: true })
     this.rows.push(action.row)
     const vote = voteFor(this.network, this.signer, action.entry, action.row.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE)
@@ -98,16 +98,16 @@ class Seat {
 
 /** Creates one validator in a set of four, and a block of each rank at height 1. */
 function table(options: ConstructorParameters<typeof Seat>[2] = {}) {
-  const seat = new Seat(0, 4, options)
-  const blocks = [0, 1, 2, 3].map(rank => makeBlock(seat.network, seat.network.tree.final, { rank }))
+  const node = new Seat(0, 4, options)
+  const blocks = [0, 1, 2, 3].map(rank => makeBlock(node.network, node.network.tree.final, { rank }))
   const [r0, r1, r2, r3] = blocks as [BlockEntry, BlockEntry, BlockEntry, BlockEntry]
   return {
-    seat,
+    node,
     r0,
     r1,
     r2,
     r3,
-    certificate: (block: BlockEntry, kind = VOTE_NOTARISE) => certificateFor(seat.network, seat.network.signers.slice(1), block, kind)
+    certificate: (block: BlockEntry, kind = VOTE_NOTARISE) => certificateFor(node.network, node.network.signers.slice(1), block, kind)
   }
 }
 const did = (actions: ConsensusAction[], kind: ConsensusAction['do']) => actions.filter(action => action.do === kind)
@@ -117,53 +117,53 @@ const finalise = (block: BlockEntry) => `finalise:${block.hash}`
 describe('a sole validator (R3)', () => {
   const alone = (schemaVersion: number) => {
     const rules = { schemaVersion, minCommittee: 9 }
-    const seat = Array.from({ length: 8 }, (_, number) => new Seat(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
-    expect(seat.rounds.setAt(1)!.weights.size).toBe(1)
-    return { seat, last: seat.learn(makeBlock(seat.network, seat.network.tree.final, { rank: 7 })) }
+    const node = Array.from({ length: 8 }, (_, number) => new Seat(number, 8, rules)).find(({ rounds }) => rounds.isValidator(1))!
+    expect(node.rounds.setAt(1)!.weights.size).toBe(1)
+    return { node, last: node.learn(makeBlock(node.network, node.network.tree.final, { rank: 7 })) }
   }
 
   it('waits at most two slots for better-ranked proposers', () => {
-    const { seat, last } = alone(RULES_VERSION)
-    seat.look(START + 2 * SLOT - 1)
-    expect(seat.promises()).toEqual([])
-    expect(seat.wakeAt).toBe(START + 2 * SLOT)
-    seat.look(START + 2 * SLOT)
-    expect(seat.promises()[0]).toBe(notarise(last))
+    const { node, last } = alone(RULES_VERSION)
+    node.look(START + 2 * SLOT - 1)
+    expect(node.promises()).toEqual([])
+    expect(node.wakeAt).toBe(START + 2 * SLOT)
+    node.look(START + 2 * SLOT)
+    expect(node.promises()[0]).toBe(notarise(last))
   })
 
   it('waits one slot per rank under older rule versions', () => {
-    const { seat, last } = alone(LONE_RULES - 1)
-    seat.look(START + 7 * SLOT - 1)
-    expect(seat.promises()).toEqual([])
-    seat.look(START + 7 * SLOT)
-    expect(seat.promises()[0]).toBe(notarise(last))
+    const { node, last } = alone(LONE_RULES - 1)
+    node.look(START + 7 * SLOT - 1)
+    expect(node.promises()).toEqual([])
+    node.look(START + 7 * SLOT)
+    expect(node.promises()[0]).toBe(notarise(last))
   })
 })
 
 describe('proposing (R2)', () => {
   it('proposes once, at the start of the round, one interval after the parent', () => {
-    const { seat } = table()
-    expect(did(seat.look(START - 1), 'propose')).toEqual([])
-    expect(seat.wakeAt).toBe(START)
-    expect(did(seat.look(START), 'propose')).toMatchObject([{ tentative: false }])
-    expect(did(seat.look(START + 1), 'propose'), 'once per parent').toEqual([])
+    const { node } = table()
+    expect(did(node.look(START - 1), 'propose')).toEqual([])
+    expect(node.wakeAt).toBe(START)
+    expect(did(node.look(START), 'propose')).toMatchObject([{ tentative: false }])
+    expect(did(node.look(START + 1), 'propose'), 'once per parent').toEqual([])
   })
 
   it('starts a round late on a node that enters it late', () => {
-    const { seat, r0, certificate } = table()
-    seat.learn(r0)
-    seat.rounds.addCertificate(certificate(r0))
+    const { node, r0, certificate } = table()
+    node.learn(r0)
+    node.rounds.addCertificate(certificate(r0))
     const late = START + 9000
-    seat.look(late)
-    expect(seat.rounds.round).toBe(2)
-    expect(seat.rounds.startOf(seat.network.tree.get(r0.hash)!)).toBe(late)
+    node.look(late)
+    expect(node.rounds.round).toBe(2)
+    expect(node.rounds.startOf(node.network.tree.get(r0.hash)!)).toBe(late)
   })
 
   it('lets all four ranks propose at the start of the round', () => {
     for (let number = 0; number < 4; number++) {
-      const seat = new Seat(number, 4)
-      expect(did(seat.look(START - 1), 'propose')).toEqual([])
-      expect(did(seat.look(START), 'propose')).toHaveLength(1)
+      const node = new Seat(number, 4)
+      expect(did(node.look(START - 1), 'propose')).toEqual([])
+      expect(did(node.look(START), 'propose')).toHaveLength(1)
     }
   })
 
@@ -178,72 +178,72 @@ describe('proposing (R2)', () => {
 
 describe('notarising (R3)', () => {
   it('votes for the best rank at the start of the round and never for a worse one afterwards', () => {
-    const { seat, r0, r1, r2, r3 } = table()
-    for (const block of [r3, r1, r0, r2]) seat.learn(block)
-    seat.look(START)
-    for (let slot = 0; slot < 5; slot++) seat.look(START + slot * SLOT)
-    expect(seat.promises()).toEqual([notarise(r0)])
+    const { node, r0, r1, r2, r3 } = table()
+    for (const block of [r3, r1, r0, r2]) node.learn(block)
+    node.look(START)
+    for (let slot = 0; slot < 5; slot++) node.look(START + slot * SLOT)
+    expect(node.promises()).toEqual([notarise(r0)])
   })
 
   it('waits one slot per rank before it votes for a block', () => {
     for (const rank of [1, 2, 3] as const) {
       const made = table()
       const block = [made.r0, made.r1, made.r2, made.r3][rank]!
-      made.seat.learn(block)
-      made.seat.look(START + rank * SLOT - 1)
-      expect(made.seat.promises()).toEqual([])
-      expect(made.seat.wakeAt).toBe(START + rank * SLOT)
-      made.seat.look(START + rank * SLOT)
-      expect(made.seat.promises()).toEqual([notarise(block)])
+      made.node.learn(block)
+      made.node.look(START + rank * SLOT - 1)
+      expect(made.node.promises()).toEqual([])
+      expect(made.node.wakeAt).toBe(START + rank * SLOT)
+      made.node.look(START + rank * SLOT)
+      expect(made.node.promises()).toEqual([notarise(block)])
     }
   })
 
   it('votes for the best eligible block, and for a later arrival only if it has a better rank', () => {
-    const { seat, r0, r1, r2, r3 } = table()
-    seat.learn(r2)
-    seat.learn(r1)
-    seat.look(START + 2 * SLOT)
-    expect(seat.promises()).toEqual([notarise(r1)])
-    seat.learn(r0)
-    seat.learn(r3)
-    seat.look(START + 3 * SLOT)
-    expect(seat.promises()).toEqual([notarise(r1), notarise(r0)])
+    const { node, r0, r1, r2, r3 } = table()
+    node.learn(r2)
+    node.learn(r1)
+    node.look(START + 2 * SLOT)
+    expect(node.promises()).toEqual([notarise(r1)])
+    node.learn(r0)
+    node.learn(r3)
+    node.look(START + 3 * SLOT)
+    expect(node.promises()).toEqual([notarise(r1), notarise(r0)])
   })
 
   it('skips an invalid block and votes for the next rank', () => {
-    const { seat, r0, r1 } = table()
+    const { node, r0, r1 } = table()
     const header = { ...r0.header, stateRoot: new Uint8Array(32) }
-    seat.learn({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
-    seat.learn(r1)
-    seat.look(START + SLOT)
-    expect(seat.promises()).toEqual([notarise(r1)])
+    node.learn({ ...r0, header, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
+    node.learn(r1)
+    node.look(START + SLOT)
+    expect(node.promises()).toEqual([notarise(r1)])
   })
 
   it('does not vote for a block until its body arrives', () => {
-    const { seat, r0 } = table()
-    const added = seat.network.tree.add(r0.hashBytes, r0.header, r0.signature, null, START)
+    const { node, r0 } = table()
+    const added = node.network.tree.add(r0.hashBytes, r0.header, r0.signature, null, START)
     expect(added.ok).toBe(true)
-    seat.look(START)
-    expect(seat.promises()).toEqual([])
-    expect(seat.rounds.missingBodies()).toEqual([r0.hash])
-    seat.rounds.touch()
-    seat.network.tree.add(r0.hashBytes, r0.header, r0.signature, r0.transactions, START)
-    seat.look(START)
-    expect(seat.promises()).toEqual([notarise(r0)])
+    node.look(START)
+    expect(node.promises()).toEqual([])
+    expect(node.rounds.missingBodies()).toEqual([r0.hash])
+    node.rounds.touch()
+    node.network.tree.add(r0.hashBytes, r0.header, r0.signature, r0.transactions, START)
+    node.look(START)
+    expect(node.promises()).toEqual([notarise(r0)])
   })
 
   it('reports and disqualifies an equivocating proposer, and does not vote for its second block', () => {
-    const { seat, r0, r1 } = table()
-    const twin = makeBlock(seat.network, seat.network.tree.final, { rank: 0, timestamp: START + INTERVAL })
-    seat.learn(r0)
-    seat.look(START)
-    seat.learn(twin)
-    seat.learn(r1)
-    const actions = seat.look(START + 5 * SLOT)
+    const { node, r0, r1 } = table()
+    const twin = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: START + INTERVAL })
+    node.learn(r0)
+    node.look(START)
+    node.learn(twin)
+    node.learn(r1)
+    const actions = node.look(START + 5 * SLOT)
     expect(did(actions, 'evidence')).toMatchObject([{ first: { hash: r0.hash }, second: { hash: twin.hash } }])
-    expect(seat.promises()).not.toContain(notarise(twin))
-    expect(seat.rounds.record(1).disqualified.size).toBe(1)
-    expect(seat.promises(), 'the others get their turn').toEqual([notarise(r0), notarise(r1)])
+    expect(node.promises()).not.toContain(notarise(twin))
+    expect(node.rounds.record(1).disqualified.size).toBe(1)
+    expect(node.promises(), 'the next rank gets a vote').toEqual([notarise(r0), notarise(r1)])
   })
 })
 
@@ -255,163 +255,163 @@ describe('taste, the per-agent vote delay (R8)', () => {
   })
 
   it('delays the vote for a block by the given number of slots', () => {
-    const { seat, r0 } = table(dislike(0, 3))
-    seat.learn(r0)
-    seat.look(START + 3 * SLOT - 1)
-    expect(seat.promises()).toEqual([])
-    seat.look(START + 3 * SLOT)
-    expect(seat.promises()).toEqual([notarise(r0)])
+    const { node, r0 } = table(dislike(0, 3))
+    node.learn(r0)
+    node.look(START + 3 * SLOT - 1)
+    expect(node.promises()).toEqual([])
+    node.look(START + 3 * SLOT)
+    expect(node.promises()).toEqual([notarise(r0)])
   })
 
   it('still prefers a better-ranked block once its delay has passed', () => {
-    const { seat, r0, r1 } = table(dislike(0, 2))
-    seat.learn(r0)
-    seat.learn(r1)
-    seat.look(START + 2 * SLOT)
-    expect(seat.promises()).toEqual([notarise(r0)])
+    const { node, r0, r1 } = table(dislike(0, 2))
+    node.learn(r0)
+    node.learn(r1)
+    node.look(START + 2 * SLOT)
+    expect(node.promises()).toEqual([notarise(r0)])
   })
 
   it('votes for a worse rank during the delay and for the better block afterwards', () => {
-    const { seat, r0, r1 } = table(dislike(0, 2))
-    seat.learn(r0)
-    seat.learn(r1)
-    seat.look(START + SLOT)
-    seat.look(START + 2 * SLOT)
-    expect(seat.promises()).toEqual([notarise(r1), notarise(r0)])
+    const { node, r0, r1 } = table(dislike(0, 2))
+    node.learn(r0)
+    node.learn(r1)
+    node.look(START + SLOT)
+    node.look(START + 2 * SLOT)
+    expect(node.promises()).toEqual([notarise(r1), notarise(r0)])
   })
 
   it('never causes a vote for an invalid block', () => {
-    const { seat, r0 } = table({ taste: () => 0 })
-    seat.learn({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
-    seat.look(START + 20 * SLOT)
-    expect(seat.promises()).toEqual([])
+    const { node, r0 } = table({ taste: () => 0 })
+    node.learn({ ...r0, header: { ...r0.header, rank: 1 }, hash: toHex(new Uint8Array(32).fill(9)), hashBytes: new Uint8Array(32).fill(9) })
+    node.look(START + 20 * SLOT)
+    expect(node.promises()).toEqual([])
   })
 })
 
 describe('ending a round (R4, R5)', () => {
   it('enters the next round as soon as a quorum has notarised a block', () => {
-    const { seat, r0 } = table()
-    seat.learn(r0)
-    seat.look(START)
-    for (const signer of seat.network.signers.slice(1, 3)) expect(seat.rounds.addVote(voteFor(seat.network, signer, r0))).toBeNull()
-    const actions = seat.look(START + 30)
+    const { node, r0 } = table()
+    node.learn(r0)
+    node.look(START)
+    for (const signer of node.network.signers.slice(1, 3)) expect(node.rounds.addVote(voteFor(node.network, signer, r0))).toBeNull()
+    const actions = node.look(START + 30)
     expect(did(actions, 'notarised')).toHaveLength(1)
-    expect(seat.rounds.round).toBe(2)
-    expect(seat.rounds.record(2).enteredAt).toBe(START + 30)
+    expect(node.rounds.round).toBe(2)
+    expect(node.rounds.record(2).enteredAt).toBe(START + 30)
   })
 
   it('stays in the round with two votes out of four, however often one is repeated', () => {
-    const { seat, r0 } = table()
-    seat.learn(r0)
-    seat.look(START)
-    const vote = voteFor(seat.network, seat.network.signers[1]!, r0)
-    expect(seat.rounds.addVote(vote)).toBeNull()
-    for (let i = 0; i < 10; i++) expect(seat.rounds.addVote(vote)).toMatchObject({ code: 'duplicate' })
-    seat.look(START + 50 * SLOT)
-    expect(seat.rounds.round).toBe(1)
-    expect(seat.rounds.weights(seat.network.tree.get(r0.hash)!)).toEqual({ notarised: 2, finalised: 0, total: 4 })
+    const { node, r0 } = table()
+    node.learn(r0)
+    node.look(START)
+    const vote = voteFor(node.network, node.network.signers[1]!, r0)
+    expect(node.rounds.addVote(vote)).toBeNull()
+    for (let i = 0; i < 10; i++) expect(node.rounds.addVote(vote)).toMatchObject({ code: 'duplicate' })
+    node.look(START + 50 * SLOT)
+    expect(node.rounds.round).toBe(1)
+    expect(node.rounds.weights(node.network.tree.get(r0.hash)!)).toEqual({ notarised: 2, finalised: 0, total: 4 })
   })
 
   it('finalises the winner if it notarised no other block', () => {
-    const { seat, r0, certificate } = table()
-    seat.learn(r0)
-    seat.look(START)
-    seat.rounds.addCertificate(certificate(r0))
-    seat.look(START)
-    expect(seat.promises()).toEqual([notarise(r0), finalise(r0)])
+    const { node, r0, certificate } = table()
+    node.learn(r0)
+    node.look(START)
+    node.rounds.addCertificate(certificate(r0))
+    node.look(START)
+    expect(node.promises()).toEqual([notarise(r0), finalise(r0)])
   })
 
   it('finalises the winner if it notarised no block at all', () => {
-    const { seat, r0, certificate } = table()
-    seat.learn(r0)
-    seat.rounds.addCertificate(certificate(r0))
-    seat.look(START - 500)
-    expect(seat.promises()).toEqual([finalise(r0)])
+    const { node, r0, certificate } = table()
+    node.learn(r0)
+    node.rounds.addCertificate(certificate(r0))
+    node.look(START - 500)
+    expect(node.promises()).toEqual([finalise(r0)])
   })
 
   it('does not finalise if it notarised another block, even before a restart', () => {
     const first = table()
-    first.seat.learn(first.r1)
-    first.seat.look(START + SLOT)
-    first.seat.learn(first.r0)
-    first.seat.rounds.addCertificate(first.certificate(first.r0))
-    first.seat.look(START + SLOT)
-    expect(first.seat.promises()).toEqual([notarise(first.r1)])
+    first.node.learn(first.r1)
+    first.node.look(START + SLOT)
+    first.node.learn(first.r0)
+    first.node.rounds.addCertificate(first.certificate(first.r0))
+    first.node.look(START + SLOT)
+    expect(first.node.promises()).toEqual([notarise(first.r1)])
 
     const restarted = table()
-    restarted.seat.rounds.restore({ kind: 'notarise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
-    restarted.seat.learn(restarted.r0)
-    restarted.seat.rounds.addCertificate(restarted.certificate(restarted.r0))
-    restarted.seat.look(START)
-    expect(restarted.seat.promises()).toEqual([])
+    restarted.node.rounds.restore({ kind: 'notarise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
+    restarted.node.learn(restarted.r0)
+    restarted.node.rounds.addCertificate(restarted.certificate(restarted.r0))
+    restarted.node.look(START)
+    expect(restarted.node.promises()).toEqual([])
   })
 
   it('never notarises at a height after leaving the round or voting to finalise', () => {
-    const { seat, r0, r1, certificate } = table()
-    seat.learn(r1)
-    seat.rounds.addCertificate(certificate(r1))
-    seat.look(START)
-    seat.learn(r0)
-    seat.look(START + 50 * SLOT)
-    expect(seat.promises()).toEqual([finalise(r1)])
+    const { node, r0, r1, certificate } = table()
+    node.learn(r1)
+    node.rounds.addCertificate(certificate(r1))
+    node.look(START)
+    node.learn(r0)
+    node.look(START + 50 * SLOT)
+    expect(node.promises()).toEqual([finalise(r1)])
 
     const restarted = table()
-    restarted.seat.rounds.restore({ kind: 'finalise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
-    restarted.seat.learn(restarted.r0)
-    restarted.seat.look(START + 5 * SLOT)
-    expect(restarted.seat.promises()).toEqual([])
+    restarted.node.rounds.restore({ kind: 'finalise', height: 1, hash: restarted.r1.hash, parent: restarted.r1.parent })
+    restarted.node.learn(restarted.r0)
+    restarted.node.look(START + 5 * SLOT)
+    expect(restarted.node.promises()).toEqual([])
   })
 
   it('stays in the round and requests the body when a certified block is missing', () => {
-    const { seat, r0, certificate } = table()
-    expect(seat.rounds.addCertificate(certificate(r0))).toBeNull()
-    seat.look(START)
-    expect(seat.rounds.round).toBe(1)
-    expect(seat.rounds.missingBodies()).toEqual([r0.hash])
-    seat.learn(r0)
-    seat.look(START)
-    expect(seat.rounds.round).toBe(2)
+    const { node, r0, certificate } = table()
+    expect(node.rounds.addCertificate(certificate(r0))).toBeNull()
+    node.look(START)
+    expect(node.rounds.round).toBe(1)
+    expect(node.rounds.missingBodies()).toEqual([r0.hash])
+    node.learn(r0)
+    node.look(START)
+    expect(node.rounds.round).toBe(2)
   })
 
   it('finalises a block and its ancestors on a quorum of finalisations', () => {
-    const { seat, r0, certificate } = table()
-    seat.learn(r0)
-    seat.rounds.addCertificate(certificate(r0))
-    seat.look(START)
-    const child = seat.learn(makeBlock(seat.network, seat.network.tree.get(r0.hash)!))
-    seat.rounds.addCertificate(certificate(child, VOTE_FINALISE))
-    const finals = did(seat.look(START + INTERVAL), 'finalised')
+    const { node, r0, certificate } = table()
+    node.learn(r0)
+    node.rounds.addCertificate(certificate(r0))
+    node.look(START)
+    const child = node.learn(makeBlock(node.network, node.network.tree.get(r0.hash)!))
+    node.rounds.addCertificate(certificate(child, VOTE_FINALISE))
+    const finals = did(node.look(START + INTERVAL), 'finalised')
     expect(finals).toMatchObject([{ entry: { hash: child.hash }, finals: [{ hash: r0.hash }, { hash: child.hash }] }])
-    expect(seat.network.tree.final.hash).toBe(child.hash)
-    expect(seat.rounds.round).toBe(3)
+    expect(node.network.tree.final.hash).toBe(child.hash)
+    expect(node.rounds.round).toBe(3)
   })
 })
 
 describe('validator set of a height (R9)', () => {
   it('rejects votes and certificates for non-members, unknown epochs, low weight and final heights', () => {
-    const { seat, r0, certificate } = table()
+    const { node, r0, certificate } = table()
     const far = { height: 17, hashBytes: new Uint8Array(32) }
-    expect(seat.rounds.addVote(voteFor(seat.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
-    expect(seat.rounds.addVote(voteFor(seat.network, seat.network.signers[1]!, far))).toMatchObject({ code: 'unknown-set' })
-    expect(seat.rounds.addCertificate(certificateFor(seat.network, seat.network.signers, far))).toMatchObject({ code: 'unknown-set' })
-    expect(seat.rounds.addCertificate(certificateFor(seat.network, seat.network.signers.slice(0, 2), r0))).toMatchObject({ code: 'certificate-weight' })
-    seat.learn(r0)
-    seat.rounds.addCertificate(certificate(r0, VOTE_FINALISE))
-    seat.look(START)
-    expect(seat.rounds.addVote(voteFor(seat.network, seat.network.signers[1]!, r0))).toMatchObject({ code: 'below-final' })
-    expect(seat.rounds.addCertificate(certificate(r0))).toMatchObject({ code: 'below-final' })
+    expect(node.rounds.addVote(voteFor(node.network, signerAt(77), r0))).toMatchObject({ code: 'not-a-member' })
+    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, far))).toMatchObject({ code: 'unknown-set' })
+    expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers, far))).toMatchObject({ code: 'unknown-set' })
+    expect(node.rounds.addCertificate(certificateFor(node.network, node.network.signers.slice(0, 2), r0))).toMatchObject({ code: 'certificate-weight' })
+    node.learn(r0)
+    node.rounds.addCertificate(certificate(r0, VOTE_FINALISE))
+    node.look(START)
+    expect(node.rounds.addVote(voteFor(node.network, node.network.signers[1]!, r0))).toMatchObject({ code: 'below-final' })
+    expect(node.rounds.addCertificate(certificate(r0))).toMatchObject({ code: 'below-final' })
   })
 })
 
 describe('block timestamps (R10)', () => {
   it('votes for a future-dated block only once it is at most one slot ahead', () => {
-    const { seat } = table()
-    const future = makeBlock(seat.network, seat.network.tree.final, { rank: 0, timestamp: TEST_TIME + 20_000 })
-    seat.learn(future)
-    seat.look(TEST_TIME + 20_000 - SLOT - 1)
-    expect(seat.promises()).toEqual([])
-    seat.look(TEST_TIME + 20_000 - SLOT)
-    expect(seat.promises()).toEqual([notarise(future)])
+    const { node } = table()
+    const future = makeBlock(node.network, node.network.tree.final, { rank: 0, timestamp: TEST_TIME + 20_000 })
+    node.learn(future)
+    node.look(TEST_TIME + 20_000 - SLOT - 1)
+    expect(node.promises()).toEqual([])
+    node.look(TEST_TIME + 20_000 - SLOT)
+    expect(node.promises()).toEqual([notarise(future)])
   })
 })
 
@@ -420,19 +420,19 @@ describe('block timestamps (R10)', () => {
  * receive.
  */
 function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
-  const seats = Array.from({ length: size }, (_, number) => new Seat(number, size, { ...parameters, proposes: true }))
-  const awake = seats.filter(seat => !mute.includes(seat.number))
-  const sent = new Map(awake.map(seat => [seat, { blocks: 0, votes: 0 }]))
+  const nodes = Array.from({ length: size }, (_, number) => new Seat(number, size, { ...parameters, proposes: true }))
+  const awake = nodes.filter(node => !mute.includes(node.number))
+  const sent = new Map(awake.map(node => [node, { blocks: 0, votes: 0 }]))
   const exchange = (now: number) => {
     for (let quiet = false; !quiet;) {
       quiet = true
-      for (const seat of awake) seat.look(now)
-      for (const seat of awake) {
-        const at = sent.get(seat)!
-        for (const block of seat.blocks.slice(at.blocks)) for (const other of awake) if (other !== seat) other.learn(block, now)
-        for (const vote of seat.votes.slice(at.votes)) for (const other of awake) if (other !== seat) other.rounds.addVote(vote)
-        if (at.blocks < seat.blocks.length || at.votes < seat.votes.length) quiet = false
-        sent.set(seat, { blocks: seat.blocks.length, votes: seat.votes.length })
+      for (const node of awake) node.look(now)
+      for (const node of awake) {
+        const at = sent.get(node)!
+        for (const block of node.blocks.slice(at.blocks)) for (const other of awake) if (other !== node) other.learn(block, now)
+        for (const vote of node.votes.slice(at.votes)) for (const other of awake) if (other !== node) other.rounds.addVote(vote)
+        if (at.blocks < node.blocks.length || at.votes < node.votes.length) quiet = false
+        sent.set(node, { blocks: node.blocks.length, votes: node.votes.length })
       }
     }
   }
@@ -440,16 +440,16 @@ function sit(size: number, { mute = [] as number[], parameters = {} } = {}) {
   const run = (until: number) => {
     for (let now = TEST_TIME; now <= TEST_TIME + until; now += 100) exchange(now)
   }
-  return { seats, awake, run }
+  return { nodes, awake, run }
 }
 
 /**
  * Returns a node's final block hashes by height, and fails if it finalised two blocks at one height
  * (S1).
  */
-function finalsOf(seat: Seat): string[] {
+function finalsOf(node: Seat): string[] {
   const finals: string[] = []
-  for (const action of seat.actions) {
+  for (const action of node.actions) {
     if (action.do !== 'finalised') continue
     for (const entry of action.finals) {
       expect(finals[entry.height - 1]).toBeUndefined()
@@ -461,34 +461,34 @@ function finalsOf(seat: Seat): string[] {
 
 describe('a cluster of validators', () => {
   it('finalises one block per interval with a single validator (R11)', () => {
-    const { seats, run } = sit(1)
+    const { nodes, run } = sit(1)
     run(20_000)
-    expect(finalsOf(seats[0]!)).toHaveLength(10)
-    expect(seats[0]!.network.tree.final.height).toBe(10)
+    expect(finalsOf(nodes[0]!)).toHaveLength(10)
+    expect(nodes[0]!.network.tree.final.height).toBe(10)
   })
 
   it.each([
-    ['two: both create, one is selected (M058)', 2],
-    ['three: all create, one is selected (M059)', 3],
-    ['five (M059)', 5]
+    ['two validators', 2],
+    ['three validators', 3],
+    ['five validators', 5]
   ])('finalises the top-ranked block when %s all propose', (_, size) => {
-    const { seats, run } = sit(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
+    const { nodes, run } = sit(size, { parameters: { minCommittee: 1, heartbeatTtl: 1000 } })
     run(20_000)
-    const finals = finalsOf(seats[0]!)
+    const finals = finalsOf(nodes[0]!)
     expect(finals.length).toBeGreaterThanOrEqual(9)
-    for (const seat of seats) {
-      expect(finalsOf(seat), 'the same on all').toEqual(finals)
-      expect(did(seat.actions, 'propose').length, 'everybody creates').toBeGreaterThanOrEqual(9)
+    for (const node of nodes) {
+      expect(finalsOf(node), 'all nodes finalise the same blocks').toEqual(finals)
+      expect(did(node.actions, 'propose').length, 'every node proposes').toBeGreaterThanOrEqual(9)
     }
-    for (const [i, hash] of finals.entries()) expect(seats[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
+    for (const [i, hash] of finals.entries()) expect(nodes[0]!.network.tree.get(hash)!.header, `height ${i + 1}`).toMatchObject({ rank: 0 })
   })
 
   it('lets only the senior of two members vote below minCommittee, while the other follows', () => {
-    const { seats, run } = sit(2, { parameters: { heartbeatTtl: 1000 } })
+    const { nodes, run } = sit(2, { parameters: { heartbeatTtl: 1000 } })
     run(12_000)
-    expect(finalsOf(seats[0]!).length).toBeGreaterThanOrEqual(5)
-    expect(finalsOf(seats[1]!)).toEqual(finalsOf(seats[0]!))
-    expect(seats.map(seat => seat.votes.length > 0).filter(Boolean)).toHaveLength(1)
+    expect(finalsOf(nodes[0]!).length).toBeGreaterThanOrEqual(5)
+    expect(finalsOf(nodes[1]!)).toEqual(finalsOf(nodes[0]!))
+    expect(nodes.map(node => node.votes.length > 0).filter(Boolean)).toHaveLength(1)
   })
 
   it.each([0, 1, 2, 3])('keeps finalising when validator %i of four is offline', silent => {
@@ -496,20 +496,20 @@ describe('a cluster of validators', () => {
     run(40_000)
     const finals = finalsOf(awake[0]!)
     expect(finals.length).toBeGreaterThanOrEqual(8)
-    for (const seat of awake) expect(finalsOf(seat)).toEqual(finals)
+    for (const node of awake) expect(finalsOf(node)).toEqual(finals)
   })
 
   it('notarises nothing and grows a tentative chain when two of four validators are offline', () => {
     const { awake, run } = sit(4, { mute: [2, 3], parameters: { heartbeatTtl: 1000 } })
     run(40_000)
-    for (const seat of awake) {
-      expect(did(seat.actions, 'notarised')).toEqual([])
-      expect(seat.network.tree.final.height).toBe(0)
-      const tentative = seat.actions.filter(action => action.do === 'propose' && action.tentative)
+    for (const node of awake) {
+      expect(did(node.actions, 'notarised')).toEqual([])
+      expect(node.network.tree.final.height).toBe(0)
+      const tentative = node.actions.filter(action => action.do === 'propose' && action.tentative)
       expect(tentative.length).toBeGreaterThan(3)
-      expect(seat.rounds.head(TEST_TIME + 40_000).height).toBeGreaterThan(3)
-      expect(seat.rounds.stalledSince(TEST_TIME + 40_000)).toBe(START + TENTATIVE_AFTER_SLOTS * SLOT)
+      expect(node.rounds.head(TEST_TIME + 40_000).height).toBeGreaterThan(3)
+      expect(node.rounds.stalledSince(TEST_TIME + 40_000)).toBe(START + TENTATIVE_AFTER_SLOTS * SLOT)
     }
-    expect(awake[0]!.rounds.head(TEST_TIME + 40_000).hash, 'fork choice is the same on both').toBe(awake[1]!.rounds.head(TEST_TIME + 40_000).hash)
+    expect(awake[0]!.rounds.head(TEST_TIME + 40_000).hash, 'both nodes choose the same head').toBe(awake[1]!.rounds.head(TEST_TIME + 40_000).hash)
   })
 })

@@ -58,9 +58,9 @@ describe('selectCommittee', () => {
         rules,
         last.map(number => ({ publicKey: agent(number).publicKey, weight: 1 }))
       ).map(({ publicKey }) => publicKey[0])
-    expect(seats([1, 2, 3], [1, 2, 3, 4]), 'the senior does not decide alone').toEqual([1, 2, 3, 4])
-    expect(seats([1, 2, 3], [2]), 'nor does it take over from somebody who is here').toEqual([2])
-    expect(seats([2, 3], [1]), 'but somebody has to').toEqual([2])
+    expect(seats([1, 2, 3], [1, 2, 3, 4]), 'the senior member does not become the sole validator').toEqual([1, 2, 3, 4])
+    expect(seats([1, 2, 3], [2]), 'the senior member does not replace a present validator').toEqual([2])
+    expect(seats([2, 3], [1]), 'the senior member takes over when no validator is present').toEqual([2])
     expect(seats([1, 2, 3, 4], [2])).toEqual([1, 2, 3, 4])
   })
 
@@ -138,7 +138,7 @@ describe('voting weight by registered space', () => {
     const room = Array.from({ length: 8 }, (_, i) => agent(i + 1))
     const plots = room.map(({ publicKey }) => plot(publicKey[0]!, publicKey[0] === 8 ? 1 << 21 : 256))
     expect(weights(room, plots, 1, MEMBERSHIP_SPACE).map(([, weight]) => weight)).toEqual([4, 4, 4, 4, 4, 4, 4, 8])
-    expect(bySpace([plot(1, 1 << 20), plot(2, 1 << 21)]), 'what everybody has is no reason for a cap').toEqual([
+    expect(bySpace([plot(1, 1 << 20), plot(2, 1 << 21)]), 'large plots of similar size are not capped').toEqual([
       [1, 1 << 14],
       [2, 1 << 15]
     ])

@@ -12,27 +12,27 @@ const codeOf = (rows: VoteRow[], next: VoteRow, watermark = 0) => {
 
 describe('admitVote (R5, R6)', () => {
   it.each<[string, VoteRow[], VoteRow, string]>([
-    ['the first notarisation', [], row('notarise', 'A'), 'ok'],
-    ['a second block may be notarised (R3)', [row('notarise', 'A')], row('notarise', 'B'), 'ok'],
-    ['the same notarisation again', [row('notarise', 'A')], row('notarise', 'A'), 'ok'],
-    ['finalise what was notarised alone', [row('notarise', 'A')], row('finalise', 'A'), 'ok'],
-    ['finalise without having notarised', [], row('finalise', 'A'), 'ok'],
-    ['finalise beside another notarisation', [row('notarise', 'A'), row('notarise', 'B')], row('finalise', 'A'), 'notarised-another'],
-    ['finalise another than the notarised one', [row('notarise', 'A')], row('finalise', 'B'), 'notarised-another'],
-    ['the same finalisation again', [row('notarise', 'A'), row('finalise', 'A')], row('finalise', 'A'), 'ok'],
-    ['a second finalisation', [row('finalise', 'A')], row('finalise', 'B'), 'already-finalised'],
-    ['notarise another after finalise', [row('finalise', 'A')], row('notarise', 'B'), 'already-finalised'],
-    ['notarise the same after finalise, never having done so', [row('finalise', 'A')], row('notarise', 'A'), 'already-finalised'],
-    ['repeat a notarisation after finalise', [row('notarise', 'A'), row('finalise', 'A')], row('notarise', 'A'), 'ok'],
-    ['the first proposal', [], row('propose', 'A'), 'ok'],
-    ['the same proposal again', [row('propose', 'A')], row('propose', 'A'), 'ok'],
-    ['a second proposal on one parent', [row('propose', 'A')], row('propose', 'B'), 'proposed-another'],
-    ['a proposal on another parent', [row('propose', 'A')], row('propose', 'B', 5, 'Q'), 'ok'],
-    ['a proposal after a finalisation of another', [row('finalise', 'A')], row('propose', 'B'), 'ok'],
-    ['a vote for another than the own proposal', [row('propose', 'A')], row('finalise', 'B'), 'ok']
+    ['admits a first notarisation', [], row('notarise', 'A'), 'ok'],
+    ['admits a notarisation of a second block (R3)', [row('notarise', 'A')], row('notarise', 'B'), 'ok'],
+    ['admits a repeated notarisation', [row('notarise', 'A')], row('notarise', 'A'), 'ok'],
+    ['admits a finalisation of the only notarised block', [row('notarise', 'A')], row('finalise', 'A'), 'ok'],
+    ['admits a finalisation without any notarisation', [], row('finalise', 'A'), 'ok'],
+    ['rejects a finalisation when a second block was notarised', [row('notarise', 'A'), row('notarise', 'B')], row('finalise', 'A'), 'notarised-another'],
+    ['rejects a finalisation of a block other than the notarised one', [row('notarise', 'A')], row('finalise', 'B'), 'notarised-another'],
+    ['admits a repeated finalisation', [row('notarise', 'A'), row('finalise', 'A')], row('finalise', 'A'), 'ok'],
+    ['rejects a finalisation of a second block', [row('finalise', 'A')], row('finalise', 'B'), 'already-finalised'],
+    ['rejects a notarisation of another block after a finalisation', [row('finalise', 'A')], row('notarise', 'B'), 'already-finalised'],
+    ['rejects a first notarisation of a block after its finalisation', [row('finalise', 'A')], row('notarise', 'A'), 'already-finalised'],
+    ['admits a repeated notarisation after a finalisation', [row('notarise', 'A'), row('finalise', 'A')], row('notarise', 'A'), 'ok'],
+    ['admits a first proposal', [], row('propose', 'A'), 'ok'],
+    ['admits a repeated proposal', [row('propose', 'A')], row('propose', 'A'), 'ok'],
+    ['rejects a second proposal on the same parent', [row('propose', 'A')], row('propose', 'B'), 'proposed-another'],
+    ['admits a second proposal on another parent', [row('propose', 'A')], row('propose', 'B', 5, 'Q'), 'ok'],
+    ['admits a proposal after a finalisation of another block', [row('finalise', 'A')], row('propose', 'B'), 'ok'],
+    ['admits a finalisation of a block other than its own proposal', [row('propose', 'A')], row('finalise', 'B'), 'ok']
   ])('%s', (_, rows, next, expected) => {
     expect(codeOf(rows, next)).toBe(expected)
-    expect(codeOf([...rows].reverse(), next), 'in any order').toBe(expected)
+    expect(codeOf([...rows].reverse(), next), 'with the rows in reverse order').toBe(expected)
   })
 
   it('rejects an abstention from a closed height unless it extends one that is in force (R13)', () => {

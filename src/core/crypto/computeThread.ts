@@ -62,7 +62,7 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
     thread = null
     const left = waiting
     waiting = []
-    for (const { reject } of left) reject(new Error('the thread has ended'))
+    for (const { reject } of left) reject(new Error('The verification thread has ended.'))
   }
 
   const answered = (verdicts: Uint8Array): void => {
@@ -94,8 +94,8 @@ export function createComputeThread(start: (events: ThreadEvents) => Thread, wai
     },
     judge(checks) {
       const begun = dead ? null : begin()
-      if (begun === null || waiting.length >= MAX_BATCHES) return Promise.reject(new Error('no thread to ask'))
-      if (!up && !waits) return Promise.reject(new Error('the thread is not up yet'))
+      if (begun === null || waiting.length >= MAX_BATCHES) return Promise.reject(new Error('The verification thread is unavailable or busy.'))
+      if (!up && !waits) return Promise.reject(new Error('The verification thread is not ready yet.'))
       return new Promise((resolve, reject) => {
         waiting.push({ count: checks.length, resolve, reject })
         // Replies are matched by order, so a batch that stayed pending after a failed post would

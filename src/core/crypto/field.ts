@@ -48,7 +48,7 @@ let reserved = 0
  */
 export function reserve(bytes = ELEMENT): number {
   reserved += bytes
-  assert(!HAS_WASM_FIELD || reserved <= words.byteLength, 'room for the curve')
+  assert(!HAS_WASM_FIELD || reserved <= words.byteLength, 'the curve tables must fit in the WebAssembly memory')
   return reserved - bytes
 }
 

@@ -33,7 +33,7 @@ const MIN_PASSPHRASE = 8
 export function checkPassphrase(passphrase: string): Failure | null {
   return passphrase.length >= MIN_PASSPHRASE
     ? null
-    : fail('weak-passphrase', `A passphrase has at least ${MIN_PASSPHRASE} characters; several words are better.`)
+    : fail('weak-passphrase', `A passphrase needs at least ${MIN_PASSPHRASE} characters. Several words are better.`)
 }
 
 /**
@@ -51,11 +51,11 @@ export function seal(plain: Uint8Array, passphrase: string, random: Uint8Array):
  */
 export function unseal(sealed: Uint8Array, passphrase: string): Result<Uint8Array> {
   const head = SEAL_RANDOM_BYTES
-  if (sealed.length < head + TAG_BYTES) return fail('malformed', 'the sealed part is cut short')
+  if (sealed.length < head + TAG_BYTES) return fail('malformed', 'the encrypted data is truncated')
   try {
     return ok(gcm(keyOf(passphrase, sealed.slice(0, SEAL_SALT_BYTES)), sealed.slice(SEAL_SALT_BYTES, head)).decrypt(sealed.slice(head)))
   } catch {
-    return fail('wrong-passphrase', 'The passphrase is not the one that this file was made with, or the file was changed.')
+    return fail('wrong-passphrase', 'The passphrase is wrong, or the file has been modified.')
   }
 }
 

@@ -123,7 +123,7 @@ describe('VerificationCache', () => {
     expect(asked).toBe(9)
     const late = {
       verify: () => {
-        throw new Error('asked on the spot')
+        throw new Error('A prefetched signature was verified again.')
       }
     }
     const verifier = createSyncVerifier({ cache, fast: late })

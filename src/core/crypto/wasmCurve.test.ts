@@ -76,7 +76,7 @@ describe('with a stubbed WebAssembly global', () => {
 
   it.each([
     ['missing', undefined],
-    ['refused', { Module: WebAssembly.Module, Instance: refuse }]
+    ['unable to start', { Module: WebAssembly.Module, Instance: refuse }]
   ])('signs, proves and verifies identically when WebAssembly is %s', async (_, webAssembly) => {
     const loaded = await loadWith(webAssembly)
     const { publicKey } = signer

@@ -182,7 +182,7 @@ export function lineOn(parent: WorldState, ranked: readonly RankedProposer[], fr
  */
 export function checkKnownRank(rank: number | null, header: Header): Failure | null {
   if (rank !== header.rank) return fail('bad-rank', 'the proposer does not hold this rank')
-  return header.claim.length === 0 ? null : fail('bad-claim', 'this family takes no claim')
+  return header.claim.length === 0 ? null : fail('bad-claim', 'the header carries a claim, but this family does not use claims')
 }
 
 /** Wraps `compute` so that it runs once per parent state. */

@@ -41,7 +41,7 @@ function turnOn({ rules, tree }: TestNetwork, state: WorldState, proposer: Uint8
   const turn = family.turnOf(state, proposer, clock)
   if (turn === null) return null
   const header: Header = { ...tree.final.header, ...turn, height: state.height + 1, proposer, timestamp: family.timestamp(state, turn, clock.start) }
-  expect(family.checkTurn(state, header), 'others see the same order').toBeNull()
+  expect(family.checkTurn(state, header), 'other nodes accept the turn').toBeNull()
   const time = family.proposalTime(state, turn, proposer, clock)
   // Only spacetime proposes before the round starts, and only if the node entered the round on
   // time.
@@ -85,7 +85,7 @@ describe('turns of unpenalised agents (R1)', () => {
           if (turn !== null) headers.push(turn.header)
         }
         headers.sort((a, b) => family.compare(a, b))
-        for (const [i, header] of headers.entries()) if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two are equally good').toBeLessThan(0)
+        for (const [i, header] of headers.entries()) if (i > 0) expect(family.compare(headers[i - 1]!, header), 'no two turns compare as equal').toBeLessThan(0)
         // Last-resort agents come after all ranked agents and are never charged for a missed turn.
         const ranked = family.ranking(state).map(({ publicKey }) => toHex(publicKey))
         const owing = family.pool?.(state).map(toHex) ?? ranked
@@ -116,7 +116,7 @@ describe('situations that could halt a room permanently', () => {
 
   it.each([
     ['has left', AGENT_LEFT],
-    ['is away', AGENT_INACTIVE]
+    ['is inactive', AGENT_INACTIVE]
   ])('vision: lets the only member propose although it %s', (_, status) => {
     expect(waitsIn(room('vision'), [{ status }])[0]).toBeLessThan(1)
   })

@@ -58,7 +58,7 @@ describe('firstGridTimestamp (R10)', () => {
         const first = firstPeriod(TEST_TIME, intervalMs, parent)
         const periodMs = version >= PACE_RULES ? Math.min(intervalMs, decided ?? intervalMs) : intervalMs
         expect(first).toBeGreaterThan(parentAt)
-        expect(gridTimestamp(TEST_TIME, intervalMs, parent, first), 'the round begins with its first period').toBe(first)
+        expect(gridTimestamp(TEST_TIME, intervalMs, parent, first), 'a proposer at the start of the round uses the first grid point').toBe(first)
         expect(accepts(first)).toBe(true)
         expect(accepts(first - periodMs)).toBe(false)
         expect(accepts(first + 1)).toBe(false)

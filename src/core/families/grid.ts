@@ -52,6 +52,6 @@ export function gridTimestamp(origin: number, intervalMs: number, parent: WorldS
 
 export function checkGridTimestamp(origin: number, intervalMs: number, parent: WorldState, header: Header): Failure | null {
   const periodMs = periodOn(parent, intervalMs)
-  if (header.timestamp < parent.timestamp + leastGap(parent, periodMs)) return fail('too-early', 'too soon after its parent')
-  return (header.timestamp - origin) % periodMs === 0 ? null : fail('off-grid', 'the timestamp is not the start of a period')
+  if (header.timestamp < parent.timestamp + leastGap(parent, periodMs)) return fail('too-early', 'the block’s timestamp is too soon after its parent’s')
+  return (header.timestamp - origin) % periodMs === 0 ? null : fail('off-grid', 'the block’s timestamp is not at the start of a period')
 }

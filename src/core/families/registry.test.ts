@@ -22,7 +22,7 @@ describe('configWith', () => {
   it.each<[string, Record<string, number>]>([
     ['vision has no parameter "backup"; known: heartbeatWithin', { backup: 3 }],
     ['vision has no parameter "constructor"', { constructor: 1 }],
-    ['backups must be a whole number below 256', { backups: 256 }],
+    ['backups must be a whole number from 0 to 255 (got 256)', { backups: 256 }],
     ['backups must be a whole number', { backups: 1.5 }],
     ['backups must be a whole number', { backups: -1 }]
   ])('fails with: %s', (reason, changes) => {

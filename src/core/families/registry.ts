@@ -49,7 +49,7 @@ export function configWith(module: FamilyModule, mode: number, changes: Readonly
     if (!Object.hasOwn(parameters, name)) return fail('bad-config', `${module.name} has no parameter "${name}"; known: ${Object.keys(parameters).join(', ')}`)
     const size = module.parameters.fields[name]!.byteLength
     if (!Number.isSafeInteger(value) || value < 0 || value >= 2 ** (8 * size))
-      return fail('bad-config', `${name} must be a whole number below ${2 ** (8 * size)}`)
+      return fail('bad-config', `${name} must be a whole number from 0 to ${2 ** (8 * size) - 1} (got ${value})`)
     parameters[name] = value
   }
   return ok({ ...module.defaultConfig(mode), parameters: encode(module.parameters, parameters) })
@@ -60,10 +60,10 @@ export function configWith(module: FamilyModule, mode: number, changes: Readonly
  * @returns `bad-config` with the reason, or null if it is valid
  */
 export function checkConfig(config: ChainConfig): Failure | null {
-  if (config.blockIntervalMs < 100 || config.blockIntervalMs > 86_400_000) return fail('bad-config', 'block interval outside 100 ms … one day')
-  if (config.slotMs < 20 || config.slotMs > 600_000) return fail('bad-config', 'slot outside 20 ms … ten minutes')
+  if (config.blockIntervalMs < 100 || config.blockIntervalMs > 86_400_000) return fail('bad-config', `the block interval must be from 100 ms to one day (got ${config.blockIntervalMs} ms)`)
+  if (config.slotMs < 20 || config.slotMs > 600_000) return fail('bad-config', `the slot length must be from 20 ms to ten minutes (got ${config.slotMs} ms)`)
   const module = FAMILIES.find(({ id }) => id === config.family)
-  if (module === undefined) return fail('bad-config', `family ${config.family} is not known here`)
+  if (module === undefined) return fail('bad-config', `unknown family ${config.family}`)
   if (module.modes[config.mode] === undefined) return fail('bad-config', `${module.name} has no mode ${config.mode}`)
   return module.check(config)
 }

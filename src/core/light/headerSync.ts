@@ -86,14 +86,14 @@ export class HeaderSync {
 
   #take(answer: StateHeader | null): Result<'more' | 'done'> {
     const nearest = this.#pivots.at(-1)
-    if (answer === null) return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no header in between')
+    if (answer === null) return nearest === undefined ? ok('done') : fail('unlinked', 'the peer has no intermediate header')
     if (++this.#answers > MAX_ANSWERS) return fail('useless-answer', 'too many answers')
     const inspected = inspectStateHeader(this.#network, answer)
     if (!inspected.ok) return inspected
     const { state } = inspected.value
     if (nearest === undefined && state.height === this.#trusted.height && equalBytes(state.hash, this.#trusted.hash)) return ok('done')
-    if (state.height <= this.#trusted.height) return fail('useless-answer', `height ${state.height} was not asked for`)
-    if (nearest !== undefined && state.height >= nearest.state.height) return fail('unlinked', 'the peer has no header in between')
+    if (state.height <= this.#trusted.height) return fail('useless-answer', `height ${state.height} was not requested`)
+    if (nearest !== undefined && state.height >= nearest.state.height) return fail('unlinked', 'the peer has no intermediate header')
     if (this.#pivots.push(inspected.value) > MAX_PIVOTS) return fail('useless-answer', 'too many headers that do not link')
     return this.#advance()
   }

@@ -22,17 +22,17 @@ function answerOf(headers: readonly StateHeader[], { above, height }: HeaderQuer
   return later.filter(({ header }) => header.height <= height).at(-1) ?? later[0] ?? null
 }
 
-function synchronise(chain: LightChain): { sync: HeaderSync; bytes: number; questions: number } {
+function synchronise(chain: LightChain): { sync: HeaderSync; bytes: number; queries: number } {
   const sync = new HeaderSync(chain.network, genesisTrust(chain.genesis))
   let bytes = 0
-  let questions = 0
+  let queries = 0
   for (let query = sync.wants; query !== null; query = sync.wants) {
     const answer = answerOf(chain.headers, query)
-    questions++
+    queries++
     if (answer !== null) bytes += encode(StateHeader, answer).length
     expect(sync.take(answer)).toMatchObject({ ok: true })
   }
-  return { sync, bytes, questions }
+  return { sync, bytes, queries }
 }
 
 describe('state header verification', () => {
@@ -88,8 +88,8 @@ describe('state header verification', () => {
 describe('HeaderSync', () => {
   it('needs one header while a third of a known set still signs', () => {
     const chain = createLightChain({ founders: 30, blocks: 10_000, changes: 10, replaced: 1 })
-    const { sync, questions } = synchronise(chain)
-    expect(questions).toBe(1)
+    const { sync, queries } = synchronise(chain)
+    expect(queries).toBe(1)
     expect(sync.outcome.trusted.stateRoot).toEqual(chain.state.root)
   })
 
@@ -127,7 +127,7 @@ describe('HeaderSync', () => {
     const trusted = genesisTrust(chain.genesis)
     const far = inspectStateHeader(chain.network, forge(97))
     const near = inspectStateHeader(chain.network, forge(5))
-    if (!far.ok || !near.ok) throw new Error('a forgery holds together')
+    if (!far.ok || !near.ok) throw new Error('the forged headers should be self-consistent')
     expect(linkStateHeader(trusted, far.value)).toMatchObject({ code: 'not-linked' })
     expect(linkStateHeader(trusted, near.value)).toMatchObject({ code: 'different-set' })
     // The Byzantine peer keeps forging lower headers. The session must end without trusting any of

@@ -99,7 +99,7 @@ function pathTo(type: unknown, wanted: unknown): (string | number)[] | null {
 export const SETS_PATH: Path = pathTo(State, ValidatorSets) ?? []
 const SETS_GINDEX = (() => {
   const place = placeOf(State, SETS_PATH)
-  assert(place.ok, 'a state has validator sets')
+  assert(place.ok, 'the state schema must contain the validator sets')
   return place.value.gindex
 })()
 
@@ -151,19 +151,19 @@ export function inspectStateHeader(network: LightNetwork, header: StateHeader): 
     const parent = blocks[i - 1]
     if (parent === undefined) continue
     if (block.height !== parent.height + 1 || !equalBytes(block.parent, blockHash(network.networkId, parent)))
-      return fail('bad-descendants', 'a header is not the child of the one before it')
+      return fail('bad-descendants', 'a descendant header is not the child of the previous header')
   }
   const last = blocks.at(-1)!
   const { certificate } = header
-  if (certificate.kind !== VOTE_FINALISE) return fail('bad-vote-kind', 'not a certificate of finality')
+  if (certificate.kind !== VOTE_FINALISE) return fail('bad-vote-kind', 'the certificate is not a finalisation certificate')
   if (certificate.height !== last.height || !equalBytes(certificate.hash, blockHash(network.networkId, last)))
     return fail('certificate-block', 'the certificate is for another block')
   const order = inspectCertificate(certificate)
   if (order !== null) return order
   const sets = setsIn(header.validators)
-  if (sets === null) return fail('bad-sets', 'the validator sets are not packed as they have to be')
+  if (sets === null) return fail('bad-sets', 'the validator sets are not packed canonically')
   const root = rootOfBranch(sets.root, SETS_GINDEX, header.branch)
-  if (root === null || !equalBytes(root, header.header.stateRoot)) return fail('bad-branch', 'the validator sets are not under the state root')
+  if (root === null || !equalBytes(root, header.header.stateRoot)) return fail('bad-branch', 'the Merkle branch of the validator sets does not match the state root')
   const state: TrustedState = {
     height: header.header.height,
     hash: blockHash(network.networkId, header.header),
@@ -191,12 +191,12 @@ function inspectAnchor(network: LightNetwork, header: StateHeader): Result<{ anc
   const [transaction] = header.anchor
   if (transaction === undefined) return ok(null)
   if (transaction.kind !== TX_REANCHOR || network.authority === null || !equalBytes(transaction.sender, network.authority))
-    return fail('not-authority', 'the anchor is not by the authority of this network')
+    return fail('not-authority', 'the recovery checkpoint is not from the authority of this network')
   const payload = decode(ReanchorPayload, transaction.payload)
   const checks = inspectTransaction(network.networkId, transaction)
-  if (!payload.ok || !checks.ok) return fail('bad-anchor', 'the anchor cannot be read')
+  if (!payload.ok || !checks.ok) return fail('bad-anchor', 'the recovery checkpoint is malformed')
   const { height, validators } = payload.value
-  if (height >= header.header.height) return fail('bad-anchor', 'the anchor is younger than the block')
+  if (height >= header.header.height) return fail('bad-anchor', `the recovery checkpoint at height ${height} is not below the block`)
   return ok({ anchor: { height, set: validatorSet(epochOf(height + 1, network.epochLength), validators) }, checks: checks.value })
 }
 
@@ -248,12 +248,12 @@ export function linkStateHeader(trusted: TrustedState, next: Inspected): Result<
   if (anchor !== null && anchor.height >= trusted.height && holdsThird(weightIn(anchor.set, next.signers), anchor.set.total))
     return ok({ kind: 'anchor', set: anchor.set, weight: weightIn(anchor.set, next.signers) })
   // A header that contradicts a known set must not fall back to the weaker one-third rule.
-  if (known !== null) return fail('different-set', `the trusted state names another set for epoch ${known.epoch}`)
+  if (known !== null) return fail('different-set', `the trusted state names a different set for epoch ${known.epoch}`)
   for (const set of trusted.sets.toReversed()) {
     const weight = weightIn(set, next.signers)
     if (holdsThird(weight, set.total)) return ok({ kind: 'third', set, weight })
   }
-  return fail('not-linked', 'the signers hold no third of any set that is trusted')
+  return fail('not-linked', 'the signers hold less than a third of every trusted set')
 }
 
 /**
@@ -283,5 +283,5 @@ export function trustCheckpoint(network: LightNetwork, checkpoint: Checkpoint, h
   const { state } = inspected.value
   return state.height === checkpoint.height && equalBytes(state.hash, checkpoint.hash)
     ? ok(state)
-    : fail('other-block', 'this is not the block of the checkpoint')
+    : fail('other-block', 'the block does not match the trusted checkpoint')
 }

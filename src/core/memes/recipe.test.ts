@@ -92,26 +92,26 @@ describe('meme recipes', () => {
   })
 
   it.each<[string, Recipe]>([
-    ['another version', { ...TYPICAL, version: 2 }],
-    ['a ground outside the palette', { ...TYPICAL, ground: PALETTE_SIZE }],
-    ['a fraction', { ...TYPICAL, template: 1.5 }],
-    ['nothing at all', { ...TYPICAL, template: 0, layers: [] }],
+    ['an unknown version', { ...TYPICAL, version: 2 }],
+    ['a background colour outside the palette', { ...TYPICAL, ground: PALETTE_SIZE }],
+    ['a fractional template number', { ...TYPICAL, template: 1.5 }],
+    ['no template and no layers', { ...TYPICAL, template: 0, layers: [] }],
     ['too many layers', { ...TYPICAL, layers: Array.from({ length: MAX_LAYERS + 1 }, () => TYPICAL.layers[2]!) }],
-    ['an unknown kind', changed({ kind: 4 })],
-    ['a negative place', changed({ x: -1 })],
-    ['a place far outside', changed({ y: 2001 })],
-    ['a text too small to read', changed({ size: 23 })],
-    ['a full turn', changed({ turn: 360 })],
-    ['an unknown look', changed({ style: TEXT_STYLES })],
-    ['a text that is no UTF-8', changed({ data: Uint8Array.of(0xff) })],
-    ['an invisible text', changed({ data: utf8(' \u200d\n') })],
-    ['a direction override', changed({ data: utf8('a\u202eb') })],
-    ['a tower of marks', changed({ data: utf8(`a${'\u0301'.repeat(5)}`) })],
-    ['seven lines', changed({ data: utf8('a\nb\nc\nd\ne\nf\ng') })],
-    ['a sticker with data', changed({ data: utf8('<svg onload=alert(1)>') }, 2)],
-    ['half a step', changed({ data: Uint8Array.of(1, 2, 3) }, 3)],
-    ['a stroke that is turned', changed({ turn: 90 }, 3)],
-    ['a layer that is too long', changed({ data: new Uint8Array(MAX_LAYER_BYTES + 2) }, 3)]
+    ['an unknown layer kind', changed({ kind: 4 })],
+    ['a negative coordinate', changed({ x: -1 })],
+    ['a position far outside the canvas', changed({ y: 2001 })],
+    ['text below the minimum size', changed({ size: 23 })],
+    ['a rotation of 360 degrees', changed({ turn: 360 })],
+    ['an unknown text style', changed({ style: TEXT_STYLES })],
+    ['text that is not valid UTF-8', changed({ data: Uint8Array.of(0xff) })],
+    ['invisible text', changed({ data: utf8(' \u200d\n') })],
+    ['a text direction override', changed({ data: utf8('a\u202eb') })],
+    ['too many combining marks on one letter', changed({ data: utf8(`a${'\u0301'.repeat(5)}`) })],
+    ['seven lines of text', changed({ data: utf8('a\nb\nc\nd\ne\nf\ng') })],
+    ['a sticker that contains data', changed({ data: utf8('<svg onload=alert(1)>') }, 2)],
+    ['an odd number of stroke bytes', changed({ data: Uint8Array.of(1, 2, 3) }, 3)],
+    ['a rotated stroke', changed({ turn: 90 }, 3)],
+    ['too much data in one layer', changed({ data: new Uint8Array(MAX_LAYER_BYTES + 2) }, 3)]
   ])('rejects a recipe with %s', (_, recipe) => {
     expect(codeOf(drawn(recipe))).not.toBe('ok')
   })
@@ -132,13 +132,13 @@ describe('meme recipes', () => {
 
 describe('text and ASCII memes', () => {
   it.each<[string, MemeContent, string]>([
-    ['a text', { format: FORMAT_TEXT, text: 'gm, quorum ✓\nsee you at midnight' }, 'ok'],
-    ['a text with a control character', { format: FORMAT_TEXT, text: 'a\u0007b' }, 'bad-text'],
-    ['a picture of characters', { format: FORMAT_ASCII, text: ' /\\_/\\\n( o.o )\n > ^ <' }, 'ok'],
-    ['one with a letter that is not ASCII', { format: FORMAT_ASCII, text: 'ü' }, 'bad-text'],
-    ['one that is too wide', { format: FORMAT_ASCII, text: 'x'.repeat(ASCII_COLUMNS + 1) }, 'text-too-long'],
-    ['one that is too high', { format: FORMAT_ASCII, text: 'x\n'.repeat(ASCII_ROWS) }, 'text-too-long'],
-    ['an empty one', { format: FORMAT_ASCII, text: ' \n ' }, 'empty-text']
+    ['accepts plain text', { format: FORMAT_TEXT, text: 'gm, quorum ✓\nsee you at midnight' }, 'ok'],
+    ['rejects text with a control character', { format: FORMAT_TEXT, text: 'a\u0007b' }, 'bad-text'],
+    ['accepts ASCII art', { format: FORMAT_ASCII, text: ' /\\_/\\\n( o.o )\n > ^ <' }, 'ok'],
+    ['rejects ASCII art with a non-ASCII character', { format: FORMAT_ASCII, text: 'ü' }, 'bad-text'],
+    ['rejects ASCII art that is too wide', { format: FORMAT_ASCII, text: 'x'.repeat(ASCII_COLUMNS + 1) }, 'text-too-long'],
+    ['rejects ASCII art that is too tall', { format: FORMAT_ASCII, text: 'x\n'.repeat(ASCII_ROWS) }, 'text-too-long'],
+    ['rejects blank ASCII art', { format: FORMAT_ASCII, text: ' \n ' }, 'empty-text']
   ])('%s', (_, content, code) => {
     expect(codeOf(content)).toBe(code)
     const bytes = utf8('text' in content ? content.text : '')
@@ -183,7 +183,7 @@ describe('user-typed text', () => {
           if (bytes.ok) expect(decodeContent(FORMAT_TEXT, bytes.value)).toEqual({ ok: true, value: { format: FORMAT_TEXT, text } })
           const tidy = tidyText(text, TEXT_RULE)
           if (verdict === 'plain') expect(tidy).toBe(text)
-          if (verdict === 'hidden') expect(textFault(tidy, TEXT_RULE), 'the words around it stay').toBeNull()
+          if (verdict === 'hidden') expect(textFault(tidy, TEXT_RULE), 'the visible text around the hidden characters is preserved').toBeNull()
           const fault = textFault(tidy, TEXT_RULE)
           if (fault !== null) expect(fault.code).toBe('empty-text')
         })

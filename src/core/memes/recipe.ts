@@ -108,33 +108,33 @@ const mayBe = (format: number, recipe: Recipe): boolean => format === FORMAT_REM
 const isNatural = (value: number): boolean => Number.isInteger(value) && value >= 0
 
 function layerFault({ kind, x, y, size, turn, colour, style, data }: Layer): Failure | null {
-  if (![x, y, size, turn, colour, style].every(isNatural)) return fail('bad-layer', 'not a natural number')
+  if (![x, y, size, turn, colour, style].every(isNatural)) return fail('bad-layer', 'a layer value is not a non-negative integer')
   const sizes = LAYER_SIZES[kind]
-  if (sizes === undefined) return fail('bad-layer', `kind ${kind}`)
-  if (x > CANVAS + 2 * ORIGIN || y > CANVAS + 2 * ORIGIN) return fail('bad-layer', 'far outside the canvas')
-  if (size < sizes[0] || size > sizes[1]) return fail('bad-layer', `size ${size}`)
-  if (data.length > MAX_LAYER_BYTES) return fail('bad-layer', `${data.length} bytes, ${MAX_LAYER_BYTES} allowed`)
-  if (style > MAX_STICKER || turn >= 360 || colour >= PALETTE_SIZE) return fail('bad-layer', 'turn or colour')
+  if (sizes === undefined) return fail('bad-layer', `unknown layer kind ${kind}`)
+  if (x > CANVAS + 2 * ORIGIN || y > CANVAS + 2 * ORIGIN) return fail('bad-layer', 'a layer is too far outside the canvas')
+  if (size < sizes[0] || size > sizes[1]) return fail('bad-layer', `layer size ${size} is not between ${sizes[0]} and ${sizes[1]}`)
+  if (data.length > MAX_LAYER_BYTES) return fail('bad-layer', `a layer has ${data.length} bytes of data, but the limit is ${MAX_LAYER_BYTES}`)
+  if (style > MAX_STICKER || turn >= 360 || colour >= PALETTE_SIZE) return fail('bad-layer', 'a layer\'s style, rotation or colour is out of range')
   switch (kind) {
     case LAYER_TEXT: {
-      if (style >= TEXT_STYLES) return fail('bad-layer', `style ${style}`)
+      if (style >= TEXT_STYLES) return fail('bad-layer', `unknown text style ${style}`)
       const text = fromUtf8(data)
-      return text === null ? fail('bad-text', 'not UTF-8') : textFault(text, LAYER_TEXT_RULE)
+      return text === null ? fail('bad-text', 'the text is not valid UTF-8') : textFault(text, LAYER_TEXT_RULE)
     }
     case LAYER_STICKER:
-      return data.length > 0 ? fail('bad-layer', 'a sticker with data') : null
+      return data.length > 0 ? fail('bad-layer', 'a sticker layer must not contain data') : null
     default:
-      return style !== 0 || turn !== 0 || data.length === 0 || data.length % 2 === 1 ? fail('bad-layer', 'stroke') : null
+      return style !== 0 || turn !== 0 || data.length === 0 || data.length % 2 === 1 ? fail('bad-layer', 'a stroke layer is malformed') : null
   }
 }
 
 /** Returns the first validation failure, or null if the recipe is valid. */
 function recipeFault({ version, ground, template, layers }: Recipe): Failure | null {
-  if (version !== RECIPE_VERSION) return fail('unknown-version', `version ${version}`)
-  if (!isNatural(ground) || ground >= PALETTE_SIZE) return fail('bad-recipe', `ground ${ground}`)
-  if (!isNatural(template) || template > MAX_TEMPLATE) return fail('bad-recipe', `template ${template}`)
-  if (layers.length > MAX_LAYERS) return fail('bad-recipe', `${layers.length} layers, ${MAX_LAYERS} allowed`)
-  if (template === 0 && layers.length === 0) return fail('empty-recipe', 'an empty canvas')
+  if (version !== RECIPE_VERSION) return fail('unknown-version', `unknown recipe version ${version}`)
+  if (!isNatural(ground) || ground >= PALETTE_SIZE) return fail('bad-recipe', `background colour ${ground} is not in the palette`)
+  if (!isNatural(template) || template > MAX_TEMPLATE) return fail('bad-recipe', `invalid template number ${template}`)
+  if (layers.length > MAX_LAYERS) return fail('bad-recipe', `the picture has ${layers.length} layers, but the limit is ${MAX_LAYERS}`)
+  if (template === 0 && layers.length === 0) return fail('empty-recipe', 'the canvas is empty')
   for (const layer of layers) {
     const fault = layerFault(layer)
     if (fault !== null) return fault
@@ -143,10 +143,10 @@ function recipeFault({ version, ground, template, layers }: Recipe): Failure | n
 }
 
 function asciiFault(text: string): Failure | null {
-  if (!/^[\n\x20-\x7e]*$/.test(text)) return fail('bad-text', 'a character that is not ASCII')
+  if (!/^[\n\x20-\x7e]*$/.test(text)) return fail('bad-text', 'the text contains a character that is not printable ASCII')
   const rows = text.split('\n')
-  if (rows.length > ASCII_ROWS || rows.some(row => row.length > ASCII_COLUMNS)) return fail('text-too-long', `at most ${ASCII_ROWS} rows of ${ASCII_COLUMNS}`)
-  return /[^\n ]/.test(text) ? null : fail('empty-text', 'nothing to see')
+  if (rows.length > ASCII_ROWS || rows.some(row => row.length > ASCII_COLUMNS)) return fail('text-too-long', `ASCII art is limited to ${ASCII_ROWS} rows of ${ASCII_COLUMNS} characters`)
+  return /[^\n ]/.test(text) ? null : fail('empty-text', 'the text has no visible characters')
 }
 
 const plainFault = (format: number, text: string): Failure | null => (format === FORMAT_ASCII ? asciiFault(text) : textFault(text, TEXT_RULE))
@@ -158,7 +158,7 @@ export function encodeContent(content: MemeContent): Result<Uint8Array> {
   if (fault !== null) return fault
   if (drawn && !mayBe(content.format, content.recipe)) return fail('wrong-format')
   const bytes = drawn ? encode(Recipe, content.recipe) : utf8(content.text)
-  return bytes.length > MAX_RECIPE_BYTES ? fail('recipe-too-large', `${bytes.length} bytes, ${MAX_RECIPE_BYTES} allowed`) : ok(bytes)
+  return bytes.length > MAX_RECIPE_BYTES ? fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`) : ok(bytes)
 }
 
 /**
@@ -166,12 +166,12 @@ export function encodeContent(content: MemeContent): Result<Uint8Array> {
  * accepts, and never throws.
  */
 export function decodeContent(format: number, bytes: Uint8Array): Result<MemeContent> {
-  if (bytes.length > MAX_RECIPE_BYTES) return fail('recipe-too-large', `${bytes.length} bytes, ${MAX_RECIPE_BYTES} allowed`)
+  if (bytes.length > MAX_RECIPE_BYTES) return fail('recipe-too-large', `the meme has ${bytes.length} bytes, but the limit is ${MAX_RECIPE_BYTES}`)
   switch (format) {
     case FORMAT_TEXT:
     case FORMAT_ASCII: {
       const text = fromUtf8(bytes)
-      if (text === null) return fail('bad-text', 'not UTF-8')
+      if (text === null) return fail('bad-text', 'the text is not valid UTF-8')
       return plainFault(format, text) ?? ok({ format, text })
     }
     case FORMAT_TEMPLATE:
@@ -183,6 +183,6 @@ export function decodeContent(format: number, bytes: Uint8Array): Result<MemeCon
       return recipeFault(recipe.value) ?? ok({ format, recipe: recipe.value })
     }
     default:
-      return fail('unknown-format', `format ${format}`)
+      return fail('unknown-format', `unknown meme format ${format}`)
   }
 }

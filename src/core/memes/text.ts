@@ -81,14 +81,14 @@ export function textFault(text: string, { maxLength, maxLines }: TextRule): Fail
   let visible = false
   for (const character of text) {
     const point = character.codePointAt(0)!
-    if (++length > maxLength) return fail('text-too-long', `more than ${maxLength} characters`)
-    if (point === 0x0a && ++lines > maxLines) return fail('text-too-long', maxLines === 1 ? 'a line break' : `more than ${maxLines} lines`)
-    if (within(FORBIDDEN, point)) return fail('bad-text', 'a control or invisible character')
+    if (++length > maxLength) return fail('text-too-long', `the text is longer than ${maxLength} characters`)
+    if (point === 0x0a && ++lines > maxLines) return fail('text-too-long', maxLines === 1 ? 'the text must not contain a line break' : `the text has more than ${maxLines} lines`)
+    if (within(FORBIDDEN, point)) return fail('bad-text', 'the text contains a control or invisible character')
     marks = within(MARKS, point) ? marks + 1 : 0
-    if (marks > MAX_MARKS) return fail('bad-text', 'a tower of marks')
+    if (marks > MAX_MARKS) return fail('bad-text', `a letter has more than ${MAX_MARKS} combining marks`)
     visible ||= !within(BLANK, point)
   }
-  return visible ? null : fail('empty-text', 'nothing to see')
+  return visible ? null : fail('empty-text', 'the text has no visible characters')
 }
 
 /**

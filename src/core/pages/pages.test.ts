@@ -50,7 +50,7 @@ describe('a plot made of pages', () => {
       }),
       { numRuns: 60 }
     )
-    expect(columns.size, 'all columns are asked for').toBe(PAGE_LEAVES)
+    expect(columns.size, 'every column is challenged at least once').toBe(PAGE_LEAVES)
   })
 })
 
@@ -65,8 +65,8 @@ describe('a network that requires plots made of pages', () => {
   it('accepts a valid proof and returns a specific code for each kind of invalid proof', () => {
     expect(parent.state.plots().map(({ leafFunction }) => leafFunction)).toEqual([PAGE_FUNCTION, PAGE_FUNCTION])
     expect(check({})).toBe('ok')
-    expect(check({ leaf: claim.leaf ^ 1 }), 'another leaf of the page').toBe('wrong-column')
-    expect(check({ leaf: claim.leaf ^ 8 }), 'another page').toBe('wrong-root')
+    expect(check({ leaf: claim.leaf ^ 1 }), 'a different leaf of the same page').toBe('wrong-column')
+    expect(check({ leaf: claim.leaf ^ 8 }), 'a different page').toBe('wrong-root')
     expect(check({ siblings: [...claim.siblings, seed] })).toBe('wrong-path')
     expect(check({ score: seed })).toBe('wrong-score')
     expect(check({ plot: 1 - claim.plot })).toBe('foreign-plot')
@@ -125,7 +125,7 @@ describe('a network that requires plots made of pages', () => {
       return checkTransaction({ state: tree.final.state.edit(), height: 1, genesis, networkId }, transaction)?.code ?? 'ok'
     }
     expect(codeOf(PAGE_RULES, PAGE_FUNCTION)).toBe('ok')
-    expect(codeOf(PAGE_RULES, PAGE_FUNCTION, 4), 'less than a page').toBe('bad-plot')
+    expect(codeOf(PAGE_RULES, PAGE_FUNCTION, 4), 'a plot smaller than one page').toBe('bad-plot')
     expect(codeOf(PAGE_RULES, LEAF_FUNCTION)).toBe('bad-plot')
     expect(codeOf(PAGE_RULES - 1, LEAF_FUNCTION)).toBe('ok')
     expect(codeOf(PAGE_RULES - 1, PAGE_FUNCTION)).toBe('bad-plot')

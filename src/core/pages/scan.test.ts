@@ -26,11 +26,11 @@ const slowly = (challenge, leaves) => {
 
 afterEach(() => void vi.unstubAllGlobals())
 
-describe.each(['with vectors', 'without'])('scanning leaves %s', how => {
+describe.each(['with SIMD', 'without SIMD'])('scanning leaves %s', how => {
   /** Loads a fresh copy of the module, so that it detects SIMD support again. */
   const fresh = async () => {
     vi.resetModules()
-    if (how === 'without')
+    if (how === 'without SIMD')
       vi.stubGlobal('WebAssembly', {
         Module: function () {
           throw new Error('CompileError')

@@ -40,7 +40,7 @@ describe('block witnesses', () => {
     const proof = prove(networkId, shown, tip.state!, placedAt(block.height, block === tip), () => null)
     const body: Block = { header: block.header, signature: block.signature, transactions: block.transactions! }
     const witness = makeWitness(rules, parent.state!, body)
-    if (!proof.ok || !witness.ok) throw new Error(proof.ok ? 'no witness' : proof.code)
+    if (!proof.ok || !witness.ok) throw new Error(proof.ok ? 'could not build the witness' : proof.code)
     return { proof: proof.value, parent: parent.height === 0 ? [] : [parent.header], block: body, witness: witness.value }
   }
   const byHash = ({ block }: BlockWitness) => ({ hash: [blockHash(room.network.networkId, block.header)], height: 0 })

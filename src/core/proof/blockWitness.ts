@@ -56,15 +56,15 @@ export function openBlockWitness(rules: ChainRules, asked: WitnessRequest, { pro
   const hash = blockHash(rules.networkId, header)
   const [wanted] = asked.hash
   if (wanted === undefined ? header.height !== asked.height : !equalBytes(hash, wanted))
-    return fail('other-subject', 'another block than the one that was asked for')
+    return fail('other-subject', 'the witness is not for the requested block')
   const isHead = proof.claim.length === 0
   const opened = openProof(lightNetwork(rules.genesis), placedAt(header.height, isHead), proof)
   if (!opened.ok) return opened
   const shown = isHead ? blockHash(rules.networkId, proof.header.header) : (opened.value.value as Uint8Array)
   if (!equalBytes(shown, hash)) return fail('other-block', 'this block is not on the final chain')
   const parentHash = parent === undefined ? rules.networkId : blockHash(rules.networkId, parent)
-  if (!equalBytes(header.parent, parentHash) || (parent === undefined) !== (header.height === 1)) return fail('other-parent', 'the parent is another block')
-  return equalBytes(transactionRoot(block.transactions), header.txRoot) ? ok(opened.value.shown) : fail('other-body', 'the body is another one')
+  if (!equalBytes(header.parent, parentHash) || (parent === undefined) !== (header.height === 1)) return fail('other-parent', 'the parent header does not match the block')
+  return equalBytes(transactionRoot(block.transactions), header.txRoot) ? ok(opened.value.shown) : fail('other-body', 'the transactions do not match the block header')
 }
 
 /**

@@ -79,14 +79,14 @@ function stepInto(type: Walkable, step: string | number): Place | null {
  * @returns `bad-path` if the schema has no such field, or an index exceeds a list's limit
  */
 export function placeOf(schema: Walkable, path: Path): Result<Place> {
-  if (path.length === 0 || path.length > MAX_PATH) return fail('bad-path', `${path.length} steps`)
+  if (path.length === 0 || path.length > MAX_PATH) return fail('bad-path', `the path has ${path.length} steps, but must have 1 to ${MAX_PATH}`)
   let place: Place = { gindex: 1n, type: schema as unknown as Rooted }
   for (const step of path) {
     const next = stepInto(place.type as unknown as Walkable, step)
-    if (next === null) return fail('bad-path', `${String(step)} is not there`)
+    if (next === null) return fail('bad-path', `the schema has no field or index “${String(step)}”`)
     place = { gindex: below(place.gindex, next.gindex), type: next.type }
   }
-  return depthOf(place.gindex) <= MAX_BRANCH ? ok(place) : fail('bad-path', 'too deep')
+  return depthOf(place.gindex) <= MAX_BRANCH ? ok(place) : fail('bad-path', `the path is deeper than ${MAX_BRANCH} levels`)
 }
 
 /** Converts an index within the subtree at `top` to an index within the whole tree. */
@@ -137,6 +137,6 @@ export function rootOfBranch(leaf: Uint8Array, gindex: bigint, siblings: readonl
 /** Returns the sibling hashes of a node, from the bottom up. */
 export function branchOf(root: MerkleNode, gindex: bigint): Uint8Array[] {
   const proof = createProof(root, { type: ProofType.single, gindex })
-  assert(proof.type === ProofType.single, 'a single proof was asked for')
+  assert(proof.type === ProofType.single, 'createProof must return a single proof')
   return proof.witnesses
 }

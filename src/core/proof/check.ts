@@ -248,7 +248,7 @@ class Checker {
     const path = { pointer: `${at}/path`, label: 'path', value: claim.path }
     const index = { pointer: `${at}/index`, label: 'index', value: claim.index }
     const place = placeOf(schema, parsePath(claim.path) ?? [])
-    const elsewhere = onlyPath !== null && onlyPath !== claim.path ? fail('bad-path', `this has to be proved at ${onlyPath}`) : null
+    const elsewhere = onlyPath !== null && onlyPath !== claim.path ? fail('bad-path', `this value must be proved at the path ${onlyPath}`) : null
     this.#step(section, 'path', [path, index], elsewhere ?? pathFailure(place, claim), null, `${claim.siblings.length} levels below the root`)
     const leaf = leafOf(place, claim)
     const leafInput = { pointer: `${at}/leaf`, label: 'leaf', value: claim.leaf }
@@ -262,13 +262,13 @@ class Checker {
       const pair = number % 2n === 0n ? [below, siblingInput] : [siblingInput, below]
       const parent = pairHash(bytesOf(pair[0]!.value), bytesOf(pair[1]!.value))
       this.#step(section, 'pair', [...pair, stated, index], hashFailure(ok(parent), stated.value, 'the pair'), toHex(parent))
-      below = { ...stated, label: 'from below' }
+      below = { ...stated, label: 'child' }
       number /= 2n
     })
     const stated = root === null ? '' : toHex(root)
     const failure =
       root === null
-        ? fail('unreadable', 'the header cannot be read')
+        ? fail('unreadable', 'the header cannot be decoded')
         : below.value === stated
           ? null
           : fail('root-mismatch', `the branch does not lead to the ${rootLabel}`)
@@ -286,7 +286,7 @@ class Checker {
     ]
     if (parent !== null) inputs.push({ pointer: parent.pointer, label: 'parent', value: parent.hash })
     const hash: Result<Uint8Array> = header.ok ? ok(blockHash(this.#networkId, header.value)) : header
-    const orphan = header.ok && parent !== null && toHex(header.value.parent) !== parent.hash ? fail('bad-parent', 'not a child of the block before it') : null
+    const orphan = header.ok && parent !== null && toHex(header.value.parent) !== parent.hash ? fail('bad-parent', 'this block is not a child of the previous block') : null
     this.#step(
       section,
       kind,
@@ -308,7 +308,7 @@ class Checker {
    * Checks the branch from an era's record to the era root, which is the value that `claim` proves.
    */
   #era(era: FileClaim, claim: FileClaim | null): void {
-    this.#claim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'root of the era')
+    this.#claim('era', '/era', RecentBlocks, era, claim === null ? null : bytesOf(claim.value), '/claim/value', 'era root')
   }
 
   /**
@@ -330,7 +330,7 @@ class Checker {
       'block',
       'ancestor',
       inputs,
-      place ?? (kept.value === block.hash ? null : fail('other-block', 'the state keeps another hash for this height')),
+      place ?? (kept.value === block.hash ? null : fail('other-block', 'the state stores a different hash for this height')),
       kept.value
     )
   }
@@ -354,16 +354,16 @@ class Checker {
    * @param height the block's height, or null if it could not be decoded
    */
   #misplaced(height: number | null, claim: FileClaim, era: FileClaim | null, part: Path): ReturnType<typeof fail> | null {
-    if (height === null) return fail('unreadable', 'it cannot be read which block this is')
+    if (height === null) return fail('unreadable', 'the block height cannot be decoded')
     const expected = formatPath(era === null ? [...recordPlace(height), ...part] : eraPath(height))
-    if (claim.path !== expected) return fail('bad-path', `this block is kept at ${expected}`)
+    if (claim.path !== expected) return fail('bad-path', `this block must be proved at the path ${expected}`)
     const inEra = formatPath(pathInEra(height, part))
-    return era === null || era.path === inEra ? null : fail('bad-path', `in its era this block is kept at ${inEra}`)
+    return era === null || era.path === inEra ? null : fail('bad-path', `within its era, this block must be proved at the path ${inEra}`)
   }
 
   #sameBlock(block: FileBlock, last: number): void {
     const own = { pointer: `/chain/${last}/hash`, label: 'final block', value: this.#file.chain[last]!.hash }
-    const failure = own.value === block.hash ? null : fail('other-block', 'this is another block than the final one')
+    const failure = own.value === block.hash ? null : fail('other-block', 'this block is not the final block of the proof')
     this.#step('block', 'ancestor', [{ pointer: '/block/hash', label: 'block hash', value: block.hash }, own], failure, own.value)
   }
 
@@ -410,9 +410,9 @@ class Checker {
         this.#networkInput()
       ]
       const before = entry.certificate[k - 1]
-      if (before !== undefined) inputs.push({ pointer: `/chain/${i}/certificate/${k - 1}/voter`, label: 'signer before', value: before.voter })
-      const disordered = before !== undefined && before.voter >= voter ? fail('certificate-order', 'signers must ascend, each once') : null
-      const bad = this.#verifier.verify(checks[k]!) ? null : fail('bad-signature', 'this key has not signed this block')
+      if (before !== undefined) inputs.push({ pointer: `/chain/${i}/certificate/${k - 1}/voter`, label: 'previous signer', value: before.voter })
+      const disordered = before !== undefined && before.voter >= voter ? fail('certificate-order', 'signers must be unique and in ascending order') : null
+      const bad = this.#verifier.verify(checks[k]!) ? null : fail('bad-signature', 'the signature is not valid for this key and block')
       const weight = set?.weights.get(voter)
       this.#step(section, 'signature', inputs, disordered ?? bad, null, weight === undefined ? '' : `weight ${weight}`)
     })
@@ -427,11 +427,11 @@ class Checker {
   #anchor(i: number, anchor: string): void {
     const header = this.#wire(i)
     const inspected =
-      header === null || this.#genesis === null ? fail('unreadable', 'the anchor cannot be read') : inspectStateHeader(this.#network(this.#genesis), header)
+      header === null || this.#genesis === null ? fail('unreadable', 'the recovery checkpoint cannot be decoded') : inspectStateHeader(this.#network(this.#genesis), header)
     const signatures = this.#file.chain[i]!.certificate.length
     const bad =
       inspected.ok && inspected.value.checks.slice(signatures).some(check => !this.#verifier.verify(check))
-        ? fail('bad-signature', 'the authority has not signed this')
+        ? fail('bad-signature', 'the authority\'s signature on the recovery checkpoint is invalid')
         : null
     this.#step(
       `chain/${i}`,
@@ -473,7 +473,7 @@ class Checker {
   #link(i: number): void {
     const before = this.#trustedBefore(i)
     const header = this.#wire(i)
-    let link: Result<Link> = fail('unreadable', 'a header on either side cannot be read')
+    let link: Result<Link> = fail('unreadable', 'this header or the previous one cannot be decoded')
     if (before !== null && header !== null) {
       const inspected = inspectStateHeader(this.#network(this.#genesis!), header)
       link = inspected.ok ? linkStateHeader(before, inspected.value) : inspected
@@ -481,7 +481,7 @@ class Checker {
     const entry = this.#file.chain[i]!
     const inputs = [
       { pointer: `/chain/${i}/sets/value`, label: 'validator sets', value: entry.sets.value },
-      i === 0 ? this.#genesisInput() : { pointer: `/chain/${i - 1}/sets/value`, label: 'sets trusted before', value: this.#file.chain[i - 1]!.sets.value }
+      i === 0 ? this.#genesisInput() : { pointer: `/chain/${i - 1}/sets/value`, label: 'previous validator sets', value: this.#file.chain[i - 1]!.sets.value }
     ]
     this.#step(`chain/${i}`, 'link', inputs, link.ok ? null : link, null, link.ok ? `${link.value.kind} ${link.value.weight}/${link.value.set.total}` : '')
   }
@@ -498,9 +498,9 @@ class Checker {
         { pointer: '/chain/0/hash', label: 'block hash', value: first.hash }
       ]
       const fits = checkpoint.hash === first.hash && checkpoint.height === this.#parsed[0]!.header?.height
-      this.#step('trust', 'checkpoint', inputs, fits ? null : fail('other-block', 'the first header is not the block of the checkpoint'), first.hash)
+      this.#step('trust', 'checkpoint', inputs, fits ? null : fail('other-block', 'the first header does not match the trusted checkpoint'), first.hash)
     }
-    const id = this.#genesis === null ? fail('bad-genesis', 'the genesis cannot be used') : ok(networkIdOf(this.#genesis))
+    const id = this.#genesis === null ? fail('bad-genesis', 'the genesis is invalid') : ok(networkIdOf(this.#genesis))
     this.#step(
       'trust',
       'genesis',
@@ -513,9 +513,9 @@ class Checker {
 
 function pathFailure(place: Result<Place>, claim: FileClaim): ReturnType<typeof fail> | null {
   if (!place.ok) return place
-  if (String(place.value.gindex) !== claim.index) return fail('bad-index', `this path has the index ${place.value.gindex}`)
+  if (String(place.value.gindex) !== claim.index) return fail('bad-index', `the index does not match the path, whose index is ${place.value.gindex}`)
   const depth = depthOf(place.value.gindex)
-  return claim.siblings.length === depth && claim.nodes.length === depth ? null : fail('bad-depth', `a branch from here has ${depth} levels`)
+  return claim.siblings.length === depth && claim.nodes.length === depth ? null : fail('bad-depth', `the branch for this path must have ${depth} levels`)
 }
 
 function leafOf(place: Result<Place>, claim: FileClaim): Result<Uint8Array> {
@@ -526,14 +526,14 @@ function leafOf(place: Result<Place>, claim: FileClaim): Result<Uint8Array> {
 
 function hashFailure(computed: Result<Uint8Array>, stated: string, what: string): ReturnType<typeof fail> | null {
   if (!computed.ok) return computed
-  return equalBytes(computed.value, bytesOf(stated)) ? null : fail('hash-mismatch', `${what} has another hash`)
+  return equalBytes(computed.value, bytesOf(stated)) ? null : fail('hash-mismatch', `the hash of ${what} does not match the stated hash`)
 }
 
 function quorumFailure(certificate: StateHeader['certificate'], set: ValidatorSet | null): ReturnType<typeof fail> | null {
-  if (set === null) return fail('unknown-set', 'the state does not name the set of the certified height')
+  if (set === null) return fail('unknown-set', 'the state does not list a validator set for the certified height')
   const weight = certificateWeight(certificate, set)
-  if (weight === null) return fail('certificate-stranger', 'signed by someone outside the validator set of that height')
-  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is no quorum`)
+  if (weight === null) return fail('certificate-stranger', 'a signer is not in the validator set for that height')
+  return isQuorum(weight, set.total) ? null : fail('certificate-weight', `weight ${weight} of ${set.total} is not a quorum`)
 }
 
 function quorumText(certificate: StateHeader['certificate'], set: ValidatorSet | null): string {

@@ -134,7 +134,7 @@ describe('forged era proofs', () => {
     const agent: Subject = { kind: 'agent', key: chain.room.key(3) }
     const proof = chain.proofOf(agent)
     const era = chain.proofOf(old)
-    if (!proof.ok || !era.ok) throw new Error('both are proved')
+    if (!proof.ok || !era.ok) throw new Error('could not build both proofs')
     expect(openProof(chain.light, agent, proof.value)).toMatchObject({ ok: true })
     expect(openProof(chain.light, agent, { ...proof.value, claim: [proof.value.claim[0]!, era.value.claim[1]!] })).toMatchObject({ code: 'other-subject' })
     expect(failed({ ...chain.fileOf(agent), version: 2, era: chain.fileOf(record(1)).era })).not.toEqual([])
@@ -142,7 +142,7 @@ describe('forged era proofs', () => {
 
   it.each([
     ['a transaction', () => chain.fileOf(old)],
-    ['a record', () => chain.fileOf(record(5))]
+    ['a block record', () => chain.fileOf(record(5))]
   ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
     const fields = leaves(file as unknown as Json).filter(({ value }) => isHex(value))

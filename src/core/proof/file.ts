@@ -99,7 +99,7 @@ export interface ProofFile {
 
 function fileClaim(schema: Walkable, path: Path, value: Uint8Array, siblings: readonly Uint8Array[]): FileClaim {
   const place = placeOf(schema, path)
-  assert(place.ok, 'a claim is made for a place that exists')
+  assert(place.ok, 'a claim must have a path that exists in the schema')
   const { gindex, type } = place.value
   const leaf = type.hashTreeRoot(type.deserialize(value))
   const nodes = climb(leaf, gindex, siblings).map(({ parent }) => toHex(parent))
@@ -108,7 +108,7 @@ function fileClaim(schema: Walkable, path: Path, value: Uint8Array, siblings: re
 
 function ofWire(schema: Walkable, { path, value, siblings }: Claim): FileClaim {
   const steps = parsePath(fromUtf8(path) ?? '')
-  assert(steps !== null, 'a verified claim has a path')
+  assert(steps !== null, 'a verified claim must have a valid path')
   return fileClaim(schema, steps, value, siblings)
 }
 
@@ -118,7 +118,7 @@ function fileBlock(networkId: Uint8Array, header: Header): FileBlock {
 
 function fileHeader(networkId: Uint8Array, header: StateHeader): FileHeader {
   const sets = unpackSets(header.validators)
-  assert(sets !== null, 'a verified header has sets')
+  assert(sets !== null, 'a verified header must have valid validator sets')
   return {
     ...fileBlock(networkId, header.header),
     descendants: header.descendants.map(block => fileBlock(networkId, block)),
@@ -185,7 +185,7 @@ function record<K extends string>(value: unknown, pointer: string, keys: readonl
 }
 
 function listOf<T>(value: unknown, pointer: string, most: number, read: (item: unknown, pointer: string) => T): T[] {
-  if (!Array.isArray(value) || value.length > most) refuse(pointer, `a list of at most ${most}`)
+  if (!Array.isArray(value) || value.length > most) refuse(pointer, `a list of at most ${most} items`)
   return value.map((item, i) => read(item, `${pointer}/${i}`))
 }
 
@@ -235,9 +235,9 @@ function readHeader(value: unknown, pointer: string): FileHeader {
 
 function readFile(value: unknown): ProofFile {
   const { format, version, ...rest } = typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
-  if (format !== PROOF_FORMAT) throw new Refused(fail('bad-format', `this is no ${PROOF_FORMAT}`))
+  if (format !== PROOF_FORMAT) throw new Refused(fail('bad-format', `this is not a ${PROOF_FORMAT} file`))
   if (version !== PROOF_VERSION && version !== PROOF_VERSION_ERA)
-    throw new Refused(fail('bad-version', `version ${String(version)} is not known here, only ${PROOF_VERSION} and ${PROOF_VERSION_ERA}`))
+    throw new Refused(fail('bad-version', `version ${String(version)} is not supported (expected ${PROOF_VERSION} or ${PROOF_VERSION_ERA})`))
   const fields = ['network', 'genesis', 'checkpoint', 'chain', 'claim', 'block'] as const
   const file: Partial<Record<'era', unknown>> & Record<(typeof fields)[number], unknown> = record(
     rest,
@@ -276,7 +276,7 @@ function readClaimedBlock(value: unknown): ProofFile['block'] {
  *   the field's JSON pointer
  */
 export function parseProofFile(text: string): Result<ProofFile> {
-  if (text.length > MAX_FILE_CHARS) return fail('too-large', `${text.length} characters, ${MAX_FILE_CHARS} allowed`)
+  if (text.length > MAX_FILE_CHARS) return fail('too-large', `the file has ${text.length} characters, but the limit is ${MAX_FILE_CHARS}`)
   let value: unknown
   try {
     value = JSON.parse(pastedJson(text))

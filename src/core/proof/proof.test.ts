@@ -76,13 +76,13 @@ function failedSteps(report: ProofReport): string[] {
 
 describe('state proofs', () => {
   it.each<[string, Subject, string]>([
-    ['an agent', agent, 'state'],
+    ['an agent record', agent, 'state'],
     ['a transaction in an older block', transaction, 'transaction'],
     ['the validator sets', sets, 'state'],
     ['a plain number', treasury, 'state'],
     ['one field of a record', { kind: 'state', path: [...AGENTS_PATH, 3, 'balance'] }, 'state'],
-    ['the record of a block (T040)', { kind: 'state', path: ['blocks', 'recent', 2] }, 'state'],
-    ['a number of the social tree (T038)', { kind: 'state', path: ['social', 'drama', 'count'] }, 'state'],
+    ['a block record', { kind: 'state', path: ['blocks', 'recent', 2] }, 'state'],
+    ['a number in the social subtree', { kind: 'state', path: ['social', 'drama', 'count'] }, 'state'],
     ['the hash of an ancestor', { kind: 'state', path: ['blocks', 'recent', 2, 'hash'] }, 'state'],
     ['the final head', { kind: 'head' }, 'head']
   ])('proves %s', (_name, subject, kind) => {
@@ -178,7 +178,7 @@ describe('forged proofs', () => {
       header: chain.blocks[3]!.header,
       transactions: chain.blocks[3]!.transactions!
     }))
-    if (!named.ok || !inBlock.ok) throw new Error('the forger has its parts')
+    if (!named.ok || !inBlock.ok) throw new Error('could not build the parts of the forged proof')
     const forged = { ...named.value, block: [{ header, claim: inBlock.value.block[0]!.claim }] }
     expect(openProof(chain.light, { kind: 'transaction', block: hash, place: 1 }, forged)).toMatchObject({ code: 'other-subject' })
     const report = checkProof(proofFile(chain.network.genesis, null, [], forged), verifier)
@@ -215,7 +215,7 @@ describe('forged proofs', () => {
 describe('locating tampered bytes', () => {
   it.each([
     ['a transaction', () => chain.fileOf(transaction)],
-    ['an agent behind two changes of the sets', longFile]
+    ['an agent after two validator set changes', longFile]
   ])('pinpoints one altered byte in each field of the proof of %s', (_name, make) => {
     const file = make()
     const fields = leaves(file as unknown as Json).filter(({ pointer }) => !/^\/(format|version)$/.test(pointer))
@@ -275,19 +275,19 @@ describe('locating tampered bytes', () => {
 describe('parseProofFile', () => {
   const good = formatProofFile(chain.fileOf(agent))
   it.each<[string, string, string]>([
-    ['no JSON', '{', 'not-json'],
-    ['another format', '{"format":"x"}', 'bad-format'],
-    ['a later version', good.replace('"version": 1', '"version": 3'), 'bad-version'],
-    ['a version that has an era, without one', good.replace('"version": 1', '"version": 2'), 'bad-field'],
-    ['an era in a version that has none', good.replace('"version": 1', '"version": 1, "era": null'), 'bad-field'],
-    ['a remark', good.replace('"version": 1', '"version": 1, "remark": "trust me"'), 'bad-field'],
-    ['upper case', good.replace(/"network": "(.*?)"/, (_, hex: string) => `"network": "${hex.toUpperCase()}"`), 'bad-field'],
-    ['half a byte', good.replace(/"leaf": "./, '"leaf": "'), 'bad-field'],
-    ['nothing', '', 'not-json'],
-    ['a list', '[]', 'bad-format'],
+    ['invalid JSON', '{', 'not-json'],
+    ['an unknown format', '{"format":"x"}', 'bad-format'],
+    ['an unknown version', good.replace('"version": 1', '"version": 3'), 'bad-version'],
+    ['a version 2 file without an era', good.replace('"version": 1', '"version": 2'), 'bad-field'],
+    ['a version 1 file with an era', good.replace('"version": 1', '"version": 1, "era": null'), 'bad-field'],
+    ['an unknown field', good.replace('"version": 1', '"version": 1, "remark": "trust me"'), 'bad-field'],
+    ['upper-case hex', good.replace(/"network": "(.*?)"/, (_, hex: string) => `"network": "${hex.toUpperCase()}"`), 'bad-field'],
+    ['hex of odd length', good.replace(/"leaf": "./, '"leaf": "'), 'bad-field'],
+    ['an empty file', '', 'not-json'],
+    ['a JSON array', '[]', 'bad-format'],
     ['null', 'null', 'bad-format'],
-    ['no header', good.replace(/"chain": \[[\s\S]*\],\n "claim"/, '"chain": [],\n "claim"'), 'bad-field'],
-    ['too long', ' '.repeat(9 * 1024 * 1024), 'too-large']
+    ['an empty header chain', good.replace(/"chain": \[[\s\S]*\],\n "claim"/, '"chain": [],\n "claim"'), 'bad-field'],
+    ['a file that is too large', ' '.repeat(9 * 1024 * 1024), 'too-large']
   ])('rejects %s', (_name, text, code) => expect(parseProofFile(text)).toMatchObject({ ok: false, code }))
 
   it('returns a result for any input without throwing', () => {

@@ -84,7 +84,7 @@ function proveValue(schema: Walkable, root: MerkleNode, path: Path): Result<Clai
   if (end !== null) return end
   const node = getNode(root, gindex)
   const value = encode(type, type.tree_toValue(node))
-  if (value.length > MAX_VALUE_BYTES) return fail('too-large', `${value.length} bytes; ask for a part of it`)
+  if (value.length > MAX_VALUE_BYTES) return fail('too-large', `the value is too large to prove (${value.length} bytes); request a part of it`)
   return ok({ path: utf8(formatPath(path)), value, siblings: branchOf(root, gindex) })
 }
 
@@ -99,7 +99,7 @@ function endOfList(schema: Walkable, root: MerkleNode, path: Path): Failure | nu
     const list = found.ok ? found.value : { gindex: 1n, type: schema }
     const { tree_getLength: lengthOf } = list.type as { tree_getLength?: (node: MerkleNode) => number }
     const length = lengthOf?.call(list.type, getNode(root, list.gindex)) ?? Infinity
-    if (step >= length) return fail('not-there', `the list ends at ${length}`)
+    if (step >= length) return fail('not-there', `index ${step} is beyond the end of the list, which has ${length} items`)
   }
   return null
 }
@@ -132,14 +132,14 @@ export function prove(
   if (subject.kind === 'head') return ok({ header, claim: [], block: [] })
   if (subject.kind === 'transaction') {
     const found = body(subject.block)
-    return found === null ? fail('unknown-block', 'no final block has this hash here') : proveTransaction(networkId, header, state, found, subject.place, era)
+    return found === null ? fail('unknown-block', 'this node has no final block with this hash') : proveTransaction(networkId, header, state, found, subject.place, era)
   }
   if (subject.kind === 'block') {
     const claims = proveAncestor(state, header.header.height, subject.height, [], era)
     return claims.ok ? ok({ header, claim: claims.value, block: [] }) : claims
   }
   const path = subject.kind === 'state' ? subject.path : recordPath(state, subject)
-  if (path === null) return fail(`unknown-${subject.kind}`, 'there is no record under this key')
+  if (path === null) return fail(`unknown-${subject.kind}`, 'no record has this key or id')
   const claim = proveValue(State, state.view.node, path)
   return claim.ok ? ok({ header, claim: [claim.value], block: [] }) : claim
 }
@@ -170,17 +170,17 @@ function placeById(state: WorldState, kind: 'alliance' | 'meme', id: Uint8Array)
  * root. An older one takes two: the era root, and the record within the era.
  */
 function proveAncestor(state: WorldState, shown: number, height: number, part: Path, era: EraLookup): Result<Claim[]> {
-  if (height >= shown) return fail('not-yet', 'the block is younger than the newest state that can be shown')
+  if (height >= shown) return fail('not-yet', 'the block is newer than the latest state that can be proved')
   if (isRecent(height, shown)) {
     const claim = proveValue(State, state.view.node, [...recordPlace(height), ...part])
     return claim.ok ? ok([claim.value]) : claim
   }
   const records = era(eraOf(height))
   const root = proveValue(State, state.view.node, eraPath(height))
-  if (records === null) return fail('too-old', 'the records of its era are not here')
+  if (records === null) return fail('too-old', 'this node does not have the records of the block\'s era')
   if (!root.ok) return root
   const list = RecentBlocks.toViewDU([...records])
-  if (!equalBytes(list.hashTreeRoot(), root.value.value)) return fail('other-era', 'these records do not lead to the root that the state keeps')
+  if (!equalBytes(list.hashTreeRoot(), root.value.value)) return fail('other-era', 'the era\'s records do not match the era root in the state')
   const claim = proveValue(RecentBlocks, list.node, pathInEra(height, part))
   return claim.ok ? ok([root.value, claim.value]) : claim
 }
@@ -193,7 +193,7 @@ function proveTransaction(
   place: number,
   era: EraLookup
 ): Result<StateProof> {
-  if (place >= transactions.length) return fail('not-there', `the block has ${transactions.length} transactions`)
+  if (place >= transactions.length) return fail('not-there', `the block has only ${transactions.length} transactions`)
   const inner = proveValue(TransactionList, TransactionList.toViewDU([...transactions]).node, [place])
   if (!inner.ok) return inner
   const block = [{ header, claim: inner.value }]
@@ -203,5 +203,5 @@ function proveTransaction(
   if (!outer.ok) return outer
   return equalBytes(outer.value.at(-1)!.value, hash)
     ? ok({ header: shown, claim: outer.value, block })
-    : fail('unknown-block', 'another block of this height is final')
+    : fail('unknown-block', 'a different block is final at this height')
 }

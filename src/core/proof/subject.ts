@@ -64,7 +64,7 @@ export function formatSubject(subject: Subject): string {
  * @returns `bad-subject` if the input is not a subject that the state schema allows
  */
 export function parseSubject(text: unknown): Result<Subject> {
-  const bad = fail('bad-subject', 'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<place>, block/<height> or state/<path>')
+  const bad = fail('bad-subject', 'expected head, agent/<key>, alliance/<id>, meme/<id>, transaction/<block hash>/<index>, block/<height> or state/<path>')
   if (typeof text !== 'string') return bad
   if (text === 'head') return ok({ kind: 'head' })
   const path = parsePath(text.replace(/^[a-z]+\//, ''))

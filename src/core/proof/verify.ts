@@ -33,7 +33,7 @@ function openClaim(schema: Walkable, claim: Claim, root: Uint8Array): Result<{ p
   const value = decode(type, claim.value)
   if (!value.ok) return value
   const reached = rootOfBranch(type.hashTreeRoot(value.value), gindex, claim.siblings)
-  return reached !== null && equalBytes(reached, root) ? ok({ path, value: value.value }) : fail('bad-branch', 'the value is not under this root')
+  return reached !== null && equalBytes(reached, root) ? ok({ path, value: value.value }) : fail('bad-branch', 'the Merkle branch does not lead to the expected root')
 }
 
 /**
@@ -55,7 +55,7 @@ export function openProof(network: LightNetwork, subject: Subject, proof: StateP
  *   a claim against that root
  */
 function openAncestor(claims: readonly Claim[], root: Uint8Array, shown: number, height: number, part: Path): Result<unknown> {
-  const other = fail('other-subject', 'the proof is about something else')
+  const other = fail('other-subject', 'the proof is not for the requested subject')
   const [first, second] = claims
   const recent = isRecent(height, shown)
   if (first === undefined || (second === undefined) !== recent) return other
@@ -70,7 +70,7 @@ function openAncestor(claims: readonly Claim[], root: Uint8Array, shown: number,
 
 function valueIn(network: LightNetwork, subject: Subject, { header, claim: claims, block: [block] }: StateProof): Result<unknown> {
   const [claim] = claims
-  const other = fail('other-subject', 'the proof is about something else')
+  const other = fail('other-subject', 'the proof is not for the requested subject')
   const root = header.header.stateRoot
   if (subject.kind === 'head') return claim === undefined && block === undefined ? ok(header.header) : other
   if (subject.kind === 'transaction') {

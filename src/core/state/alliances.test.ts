@@ -34,7 +34,7 @@ describe('alliances', () => {
     const offered = newest(room)
     expect(offered).toMatchObject({ status: ALLIANCE_OFFERED, offeredAt: 1, offer: { purpose: 1, terms: TERMS } })
     expect(room.state.agent(room.key(0))!.alliances).toEqual([offered.id])
-    expect(room.state.agent(room.key(1))!.alliances, 'nobody is put into one').toEqual([])
+    expect(room.state.agent(room.key(1))!.alliances, 'an agent does not join until it signs').toEqual([])
     room.say(room.join(1, offered.id)).mine()
     expect(newest(room).status).toBe(ALLIANCE_OFFERED)
     room.say(room.join(2, offered.id)).mine()
@@ -80,9 +80,9 @@ describe('alliances', () => {
     const holds = ({ sender, signature, ...rest }: typeof offer): boolean =>
       verifyZip215({ publicKey: sender, message: transactionBytes(networkId, { sender, ...rest }), signature })
     expect(holds(offer)).toBe(true)
-    expect(holds({ ...offer, sender: room.key(1) }), 'another key').toBe(false)
-    expect(holds({ ...offer, signature: new Uint8Array(64) }), 'none').toBe(false)
-    expect(holds({ ...offer, payload: room.alliance(0, [0, 2]).payload }), 'another offer').toBe(false)
+    expect(holds({ ...offer, sender: room.key(1) }), 'a different sender').toBe(false)
+    expect(holds({ ...offer, signature: new Uint8Array(64) }), 'an all-zero signature').toBe(false)
+    expect(holds({ ...offer, payload: room.alliance(0, [0, 2]).payload }), 'a different payload').toBe(false)
   })
 
   it('rejects invalid offers and signatures with the matching error code', () => {
@@ -103,7 +103,7 @@ describe('alliances', () => {
     ]
     for (const change of wrong) expect(room.refusal(room.alliance(0, [0, 1], { terms: { ...TERMS, ...change } }))).toBe('bad-alliance')
     expect(room.refusal(room.alliance(0, [0, 1], { purpose: 6 }))).toBe('bad-alliance')
-    expect(room.refusal(room.alliance(0, [0, 1], { purpose: 5 })), 'a purpose of its own needs a name').toBe('bad-alliance')
+    expect(room.refusal(room.alliance(0, [0, 1], { purpose: 5 })), 'a custom purpose needs a label').toBe('bad-alliance')
     room.say(room.alliance(0, [0, 1])).mine()
     const { id } = newest(room)
     expect(room.refusal(room.join(0, id))).toBe('already-signed')
@@ -140,7 +140,7 @@ describe('alliances', () => {
     expect(room.state.alliance(id)!.status).toBe(ALLIANCE_EXPIRED)
     expect(room.state.agent(room.key(0))!.alliances).toEqual([])
     expect(trustIn(room.state, room.place(0), room.place(1), until)).toBe(250)
-    expect(room.state.view.social.agenda.length, 'the lapse of the offer is still to come, and says nothing').toBe(1)
+    expect(room.state.view.social.agenda.length, 'the stale entry for the offer is still scheduled').toBe(1)
     room.mineTo(OFFER_BLOCKS + 1)
     expect(room.state.view.social.agenda.length).toBe(0)
     expect(room.state.alliance(id)!.status).toBe(ALLIANCE_EXPIRED)
@@ -151,7 +151,7 @@ describe('alliances', () => {
     room.say(room.alliance(0, [0, 1])).mine()
     const { id } = newest(room)
     room.mineTo(OFFER_BLOCKS)
-    expect(room.refusal(room.join(1, id)), 'the block that ends it takes no signature any more').toBe('not-open')
+    expect(room.refusal(room.join(1, id)), 'the block in which the offer lapses accepts no signature').toBe('not-open')
     room.mine()
     expect(room.state.alliance(id)!.status).toBe(ALLIANCE_LAPSED)
     expect(room.state.agent(room.key(0))!.alliances).toEqual([])
@@ -180,7 +180,7 @@ describe('alliances', () => {
     expect(room.state.agent(room.key(0))!.reputation).toBe(500)
     const { height } = room.state
     expect(trustIn(room.state, room.place(0), room.place(1), height)).toBe(200 - 400)
-    expect(trustIn(room.state, room.place(1), room.place(0), height), 'the breaker has nothing against them').toBe(200)
+    expect(trustIn(room.state, room.place(1), room.place(0), height), 'the breaking member still trusts the others').toBe(200)
     for (const who of [0, 1, 2]) expect(room.state.agent(room.key(who))!.alliances).toEqual([])
     expect(dramas(room)[0]).toBe('alliance-broken')
     expect(room.refusal(room.leaveAlliance(0, id))).toBe('not-open')
@@ -200,7 +200,7 @@ describe('alliances', () => {
     const alone = gains({ rewardShare: 0 })
     const shared = gains({ rewardShare: 300 })
     const proposer = shared.room.state.place(shared.room.tip.header.proposer)!
-    expect(alone.room.state.place(alone.room.tip.header.proposer), 'the same block, but for the terms').toBe(proposer)
+    expect(alone.room.state.place(alone.room.tip.header.proposer), 'both runs have the same proposer').toBe(proposer)
     const part = (alone.gained[proposer]! * 300n) / 1000n / 3n
     expect(part).toBeGreaterThan(0n)
     expect(shared.gained).toEqual(alone.gained.map((gain, i) => (i === proposer ? gain - 3n * part : gain + part)))

@@ -93,7 +93,7 @@ function rewrite(edit: StateEdit, alliance: AllianceRecord, change: Partial<Alli
 export function sign(edit: StateEdit, id: Uint8Array, member: Uint8Array, height: number): void {
   const alliance = edit.alliance(id)
   const agent = edit.agent(member)
-  assert(alliance !== null && agent !== null, 'checked')
+  assert(alliance !== null && agent !== null, 'the transaction must have passed its check')
   const { members } = alliance.offer
   const { status, until } = rewrite(edit, alliance, signedBy(alliance, member, height))
   edit.update(member, { alliances: [...agent.alliances, id].sort(compareBytes) })
@@ -125,7 +125,7 @@ function dissolve(edit: StateEdit, alliance: AllianceRecord, change: Partial<All
  */
 export function declineAlliance(edit: StateEdit, id: Uint8Array): void {
   const alliance = edit.alliance(id)
-  assert(alliance !== null, 'checked')
+  assert(alliance !== null, 'the transaction must have passed its check')
   dissolve(edit, alliance, { status: ALLIANCE_LAPSED })
 }
 
@@ -136,7 +136,7 @@ export function declineAlliance(edit: StateEdit, id: Uint8Array): void {
 export function breakAlliance(edit: StateEdit, id: Uint8Array, breaker: Uint8Array, height: number): void {
   const alliance = edit.alliance(id)
   const agent = edit.agent(breaker)
-  assert(alliance !== null && agent !== null, 'checked')
+  assert(alliance !== null && agent !== null, 'the transaction must have passed its check')
   const { members, terms } = alliance.offer
   dissolve(edit, alliance, { status: ALLIANCE_BROKEN, brokenBy: breaker })
   edit.update(breaker, { reputation: Math.max(0, agent.reputation - terms.breakPenalty) })

@@ -121,7 +121,7 @@ function longList(name: string, gindex: bigint, { elementType, limit, maxSize: l
   // Use as many elements as fit the target size, or more if the list would have too many chunks.
   while (chunkDepth < depth && (placeBytes * 2 ** (chunkDepth + 1) <= CHUNK_BYTES || limit / 2 ** chunkDepth > MAX_CHUNKS_PER_LIST)) chunkDepth++
   const chunk = new ListCompositeType(elementType, 2 ** chunkDepth)
-  assert(chunk.maxSize <= MAX_CHUNK_BYTES, `a chunk of ${name} is no longer than ${MAX_CHUNK_BYTES} bytes`)
+  assert(chunk.maxSize <= MAX_CHUNK_BYTES, `a chunk of ${name} must not exceed ${MAX_CHUNK_BYTES} bytes`)
   return { name, gindex, limit, bytes: longest, depth, chunkDepth, places: 2 ** chunkDepth, chunk }
 }
 
@@ -144,8 +144,8 @@ function longListsOf(schema: Walkable): LongList[] {
 }
 
 const LISTS: readonly LongList[] = longListsOf(State)
-assert(LISTS.length <= MAX_LONG_LISTS, 'a manifest has room for every long list')
-assert(longestRemainder(State.maxSize) <= MAX_REMAINDER_BYTES, 'a manifest has room for all that is short')
+assert(LISTS.length <= MAX_LONG_LISTS, 'all long lists must fit into a manifest')
+assert(longestRemainder(State.maxSize) <= MAX_REMAINDER_BYTES, 'the state outside the long lists must fit into a manifest')
 
 function longestRemainder(stateBytes: number): number {
   return LISTS.reduce((bytes, { bytes: most }) => bytes - most, stateBytes)
@@ -197,9 +197,9 @@ export function manifestOf(state: WorldState): StateManifest {
 /** Encodes one chunk of a state. The chunk reference must come from that state's manifest. */
 export function chunkOf(state: WorldState, { list: number, index, count }: ChunkPlace): Uint8Array {
   const list = LISTS[number]
-  assert(list !== undefined, 'a place names a list of the schema')
+  assert(list !== undefined, 'a chunk reference must name a long list of the schema')
   const [subtree] = getNodesAtDepth(getNode(state.view.node, list.gindex).left, list.depth - list.chunkDepth, index, 1)
-  assert(subtree !== undefined, 'a place lies inside its list')
+  assert(subtree !== undefined, 'a chunk reference must be within the bounds of its list')
   return list.chunk.getViewDU(listNode(subtree, count)).serialize()
 }
 
@@ -236,11 +236,11 @@ export function readManifest(bytes: Uint8Array, stateRoot: Uint8Array): Result<S
   for (const [i, list] of LISTS.entries()) {
     const { length, chunks } = value.lists[i]!
     if (length > list.limit || chunks.length !== chunkCount(list, length))
-      return fail('bad-manifest', `${list.name}: ${chunks.length} chunks for ${length} places`)
+      return fail('bad-manifest', `${list.name}: ${chunks.length} chunks for ${length} elements`)
   }
   const outline = outlineOf(value)
   if (!outline.ok) return outline
-  if (!equalBytes(outline.value.root, stateRoot)) return fail('other-state', 'the manifest does not hash up to the state root')
+  if (!equalBytes(outline.value.root, stateRoot)) return fail('other-state', 'the manifest does not hash to the state root')
   return ok({ bytes, stateRoot, lengths: value.lists.map(({ length }) => length), places: placesOf(value), outline: outline.value })
 }
 
@@ -255,7 +255,7 @@ function outlineOf({ remainder, lists }: Manifest): Result<MerkleNode> {
     return fail('malformed', error instanceof Error ? error.message : String(error))
   }
   if (!equalBytes(again, remainder)) return fail('not-canonical')
-  if (LISTS.some(list => list.chunk.tree_getLength(getNode(node, list.gindex)) !== 0)) return fail('bad-manifest', 'the remainder holds a long list')
+  if (LISTS.some(list => list.chunk.tree_getLength(getNode(node, list.gindex)) !== 0)) return fail('bad-manifest', 'the remainder contains a long list that is not empty')
   const contents = lists.map(({ chunks }) => chunks.map(root => LeafNode.fromRoot(root)))
   const lengths = lists.map(({ length }) => length)
   return ok(fillLists(node, lengths, contents))
@@ -296,7 +296,7 @@ interface ReadChunk {
  */
 export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChunk> {
   const list = LISTS[place.list]
-  assert(list !== undefined, 'a place names a list of the schema')
+  assert(list !== undefined, 'a chunk reference must name a long list of the schema')
   if (bytes.length > MAX_CHUNK_BYTES) return fail('too-large', `${bytes.length} bytes`)
   let node: MerkleNode
   let again: Uint8Array
@@ -309,8 +309,8 @@ export function readChunk(place: ChunkPlace, bytes: Uint8Array): Result<ReadChun
   }
   if (!equalBytes(again, bytes)) return fail('not-canonical')
   const count = list.chunk.tree_getLength(node)
-  if (count !== place.count) return fail('bad-chunk', `${count} places, ${place.count} expected`)
-  if (toHex(node.left.root) !== place.root) return fail('other-chunk', 'the chunk does not hash up to its name')
+  if (count !== place.count) return fail('bad-chunk', `${count} elements, ${place.count} expected`)
+  if (toHex(node.left.root) !== place.root) return fail('other-chunk', 'the chunk does not hash to the expected root')
   return ok({ bytes, subtree: node.left })
 }
 
@@ -397,12 +397,12 @@ export class StateAssembly {
    * @param index the index in which the positions of the state's records are registered
    */
   finish(index: StateIndex): WorldState {
-    assert(this.complete, 'no chunk is missing')
+    assert(this.complete, 'a state cannot be assembled while chunks are missing')
     const { manifest } = this
     const chunks = LISTS.map((): MerkleNode[] => [])
     for (const { root, list } of manifest.places) chunks[list]!.push(this.#subtrees.get(root)!)
     const node = fillLists(manifest.outline, manifest.lengths, chunks)
-    assert(equalBytes(node.root, manifest.stateRoot), 'verified parts of a state make that state')
+    assert(equalBytes(node.root, manifest.stateRoot), 'the verified chunks must hash to the state root')
     return WorldState.of(State.getViewDU(node), index)
   }
 }

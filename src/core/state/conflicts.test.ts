@@ -59,7 +59,7 @@ describe('conflicts', () => {
     expect(room.refusal(report)).toBeNull()
     const refused = (change: Partial<DivergentEvidence>) => room.refusal(room.conflict(0, CONFLICT_DIVERGENT, DivergentEvidence, { ...evidence, ...change }))
     expect(refused({ second: evidence.first })).toBe('bad-conflict')
-    expect(refused({ first: evidence.second, second: evidence.first }), 'one spelling').toBe('bad-conflict')
+    expect(refused({ first: evidence.second, second: evidence.first }), 'non-canonical order').toBe('bad-conflict')
     expect(refused({ second: { ...evidence.second, nonce: 1 } })).toBe('bad-conflict')
     room.say(report).mine()
     expect(conflictAt(room.state, 0)).toMatchObject({ subject: room.key(LIAR), openedAt: 1, closesAt: 1 + OPINION_BLOCKS, outcome: 0 })
@@ -87,7 +87,7 @@ describe('conflicts', () => {
     expect(room.refusal(show({ ...evidence, place: (place + 1) % 4 }))).toBe('bad-conflict')
     expect(room.refusal(show({ ...evidence, branch: branch.slice(1) }))).toBe('bad-conflict')
     expect(room.refusal(show({ ...evidence, record: new Uint8Array(32).fill(2) }))).toBe('bad-conflict')
-    expect(room.refusal(show({ ...evidence, claim: { ...claim, height: 2 } })), 'another height').toBe('bad-conflict')
+    expect(room.refusal(show({ ...evidence, claim: { ...claim, height: 2 } })), 'a different height').toBe('bad-conflict')
     room.say(show(evidence)).mine()
     for (const who of [0, 1, 2]) room.say(room.opinion(who, conflictAt(room.state, 0).id, CHOICE_SECOND))
     room.mine().mineTo(conflictAt(room.state, 0).closesAt)
@@ -123,7 +123,7 @@ describe('conflicts', () => {
     const { id, closesAt } = conflictAt(room.state, 0)
     expect(room.refusal(room.opinion(1, new Uint8Array(32), CHOICE_VOID))).toBe('unknown-conflict')
     expect(room.refusal(room.opinion(1, id, 4))).toBe('bad-conflict')
-    expect(room.refusal(room.opinion(LIAR, id, CHOICE_VOID)), 'nobody judges oneself').toBe('bad-conflict')
+    expect(room.refusal(room.opinion(LIAR, id, CHOICE_VOID)), 'the accused agent cannot vote').toBe('bad-conflict')
     room.say(room.opinion(0, id, CHOICE_FIRST), room.opinion(1, id, CHOICE_FIRST), room.opinion(2, id, CHOICE_SECOND)).mine()
     expect(room.refusal(room.opinion(0, id, CHOICE_VOID))).toBe('already-voted')
     room.mineTo(closesAt - 1)
@@ -178,11 +178,11 @@ describe('conflicts', () => {
   it('requires more than half of the weight cast and a turnout of at least a third', () => {
     const [A, B, V] = [CHOICE_FIRST, CHOICE_SECOND, CHOICE_VOID]
     expect(outcomeOf([A, A, B], [1, 1, 1], 9)).toEqual({ outcome: A, share: 666 })
-    expect(outcomeOf([A, A, B], [1, 1, 1], 10), 'too few').toMatchObject({ outcome: V })
-    expect(outcomeOf([A, B], [1, 1], 2), 'half is not more than half').toMatchObject({ outcome: V })
+    expect(outcomeOf([A, A, B], [1, 1, 1], 10), 'turnout too low').toMatchObject({ outcome: V })
+    expect(outcomeOf([A, B], [1, 1], 2), 'a tie has no winner').toMatchObject({ outcome: V })
     expect(outcomeOf([A, B, B], [5, 2, 2], 3)).toMatchObject({ outcome: A })
     expect(outcomeOf([], [], 3)).toEqual({ outcome: V, share: 0 })
-    expect(outcomeOf([A], [0], 1), 'no weight at all').toMatchObject({ outcome: V })
+    expect(outcomeOf([A], [0], 1), 'zero total weight').toMatchObject({ outcome: V })
   })
 })
 
@@ -199,7 +199,7 @@ describe('custom transactions', () => {
 
   it('runs a poll, records the answers and allows a new poll once it has closed', () => {
     const room = new Room(4)
-    expect(room.refusal(answer(room, 1, 0)), 'nobody has asked').toBe('custom-refused')
+    expect(room.refusal(answer(room, 1, 0)), 'no poll is open').toBe('custom-refused')
     room.say(ask(room)).mine()
     expect(room.refusal(ask(room, 'Coffee?'))).toBe('custom-refused')
     expect(room.refusal(answer(room, 1, 2))).toBe('custom-refused')

@@ -94,7 +94,7 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
       return read.ok ? ok({ kind, value: read.value }) : read
     }
     default:
-      return refuse('bad-conflict', `no kind ${kind}`)
+      return refuse('bad-conflict', `unknown conflict kind ${kind}`)
   }
 }
 
@@ -105,14 +105,14 @@ export function readEvidence({ kind, evidence }: { kind: number; evidence: Uint8
 export function shapeOfEvidence(evidence: Evidence): Refusal | null {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce) return refuse('bad-conflict', 'the two do not exclude each other')
-    return compareBytes(transactionId(first), transactionId(second)) < 0 ? null : refuse('bad-conflict', 'the two are one, or out of order')
+    if (!equalBytes(first.sender, second.sender) || first.nonce !== second.nonce) return refuse('bad-conflict', 'the transactions must have the same sender and nonce')
+    return compareBytes(transactionId(first), transactionId(second)) < 0 ? null : refuse('bad-conflict', 'the transactions must be distinct and in ascending order of id')
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, record } = evidence.value
-    return equalBytes(claim.record, record) ? refuse('bad-conflict', 'the claim is true') : null
+    return equalBytes(claim.record, record) ? refuse('bad-conflict', 'the claim matches the record, so there is no conflict') : null
   }
-  return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : refuse('bad-conflict', 'the two are one, or out of order')
+  return compareBytes(evidence.value.first, evidence.value.second) < 0 ? null : refuse('bad-conflict', 'the alliances must be distinct and in ascending order of id')
 }
 
 /** Returns the signatures that prove that the accused agent authored the evidence. */
@@ -132,25 +132,25 @@ export function evidenceSignatures(evidence: Evidence, networkId: Uint8Array): S
 export function disputeOf(state: StateReader, evidence: Evidence): Dispute | Refusal {
   if (evidence.kind === CONFLICT_DIVERGENT) {
     const { first, second } = evidence.value
-    if (state.agent(first.sender) === null) return refuse('bad-conflict', 'nobody here has sent these')
+    if (state.agent(first.sender) === null) return refuse('bad-conflict', 'the sender of the transactions is not registered')
     return { subject: first.sender, first: transactionId(first), second: transactionId(second) }
   }
   if (evidence.kind === CONFLICT_INCONSISTENT) {
     const { claim, place, record, branch } = evidence.value
     const block = state.blockRecord(claim.height)
-    if (block === null) return refuse('bad-conflict', 'that height is not among the last ones')
-    if (state.place(claim.agent) !== place) return refuse('bad-conflict', 'the record is not that agent’s')
+    if (block === null) return refuse('bad-conflict', 'the claim does not refer to a recent block')
+    if (state.place(claim.agent) !== place) return refuse('bad-conflict', 'the record does not belong to the agent that made the claim')
     const { gindex } = State.getPathInfo(['agents', 'records', place])
     const root = rootOfBranch(record, gindex, branch)
-    if (root === null || !equalBytes(root, block.stateRoot)) return refuse('bad-conflict', 'the proof does not lead to the root of that height')
+    if (root === null || !equalBytes(root, block.stateRoot)) return refuse('bad-conflict', 'the proof does not match the state root at the height of the claim')
     return { subject: claim.agent, first: claim.record, second: record }
   }
   const { member, first, second } = evidence.value
   for (const id of [first, second]) {
     const alliance = state.alliance(id)
-    if (alliance?.status !== ALLIANCE_ACTIVE) return refuse('bad-conflict', 'an alliance is not in force')
-    if (alliance.offer.terms.exclusive !== 1) return refuse('bad-conflict', 'an alliance excludes no other')
-    if (!alliance.offer.members.some(other => equalBytes(other, member))) return refuse('bad-conflict', 'the member is not in both')
+    if (alliance?.status !== ALLIANCE_ACTIVE) return refuse('bad-conflict', 'one of the alliances is not active')
+    if (alliance.offer.terms.exclusive !== 1) return refuse('bad-conflict', 'one of the alliances is not exclusive')
+    if (!alliance.offer.members.some(other => equalBytes(other, member))) return refuse('bad-conflict', 'the agent is not a member of both alliances')
   }
   return { subject: member, first, second }
 }

@@ -33,7 +33,7 @@ export function checkCustom(state: StateReader, kind: CustomKind, bytes: Uint8Ar
   const memory = customMemory(state, kind)
   const reason = kind.check(memory, action.value, context)
   if (reason !== null) return reason
-  return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES ? 'the memory of this kind is full' : null
+  return encode(kind.memory, kind.step(memory, action.value, context)).length > MAX_CUSTOM_BYTES ? 'the storage of this custom kind is full' : null
 }
 
 export function customStep(edit: StateEdit, kind: CustomKind, bytes: Uint8Array, context: CustomContext): void {

@@ -102,7 +102,7 @@ describe('deposits', () => {
     const gone = left.edit()
     gone.decideSets(4, [[{ publicKey: bob.publicKey, weight: 1 }]])
     const others = gone.finish()
-    expect(codeOf(take(alice, 2, 10_000n), left, epochs, held + 1), 'nobody else came, so its set is still in force').toBe('too-early')
+    expect(codeOf(take(alice, 2, 10_000n), left, epochs, held + 1), 'no set has replaced the one that contains the owner').toBe('too-early')
     const state = after([take(alice, 2, 10_000n)], others, epochs, held + 1)
     expect(state.agent(alice.publicKey)).toMatchObject({ balance: 100_000n, deposit: 0n })
   })
@@ -149,7 +149,7 @@ describe('evidence of conflicting votes (R5)', () => {
       expect(codeOf(accuse(first, second, 1), state)).toBe('already-penalised')
     }
     const inspected = inspectTransaction(networkId, accuse(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2)))
-    expect(inspected.ok && inspected.value.length, 'the accuser and both votes').toBe(3)
+    expect(inspected.ok && inspected.value.length, 'signatures of the accuser and of both votes').toBe(3)
   })
 
   it('rejects pairs of votes that do not prove a recent offence by a registered agent', () => {
@@ -157,8 +157,8 @@ describe('evidence of conflicting votes (R5)', () => {
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_NOTARISE, 1)), 'the same block').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2, carol)), 'two voters').toBe('bad-evidence')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2, dave, 3)), 'two heights').toBe('bad-evidence')
-    expect(codeFor(vote(VOTE_FINALISE, 2), vote(VOTE_FINALISE, 1)), 'the other order').toBe('bad-evidence')
-    expect(codeFor(vote(VOTE_FINALISE, 1, signerAt(77)), vote(VOTE_FINALISE, 2, signerAt(77))), 'a stranger').toBe('already-penalised')
+    expect(codeFor(vote(VOTE_FINALISE, 2), vote(VOTE_FINALISE, 1)), 'non-canonical order').toBe('bad-evidence')
+    expect(codeFor(vote(VOTE_FINALISE, 1, signerAt(77)), vote(VOTE_FINALISE, 2, signerAt(77))), 'an unregistered voter').toBe('already-penalised')
     expect(codeFor(vote(VOTE_FINALISE, 1), vote(VOTE_FINALISE, 2), 2 + EVIDENCE_WINDOW), 'too old').toBe('stale-evidence')
   })
 })
@@ -179,7 +179,7 @@ describe('producer, plot and invitation transactions', () => {
     const state = after([plot(64)], root, {}, 9)
     expect(state.plots()).toMatchObject([{ leaves: 64, registeredAt: 9 }])
     expect(codeOf(plot(128, 1), state)).toBe('already-registered')
-    expect(codeOf(plot(64, 0, 1, bob), state), 'the leaves of another owner are others').toBe('ok')
+    expect(codeOf(plot(64, 0, 1, bob), state), 'another owner gets different leaves from the same seed').toBe('ok')
     expect(root.plots(), 'the parent state is untouched').toEqual([])
   })
 
@@ -193,7 +193,7 @@ describe('producer, plot and invitation transactions', () => {
     expect(codeOf(invite(alice))).toBe('not-invited')
     expect(codeOf(invite(alice, bob.publicKey), root, invited)).toBe('already-registered')
     expect(codeOf(invite(alice, new Uint8Array(32)), root, invited)).toBe('bad-key')
-    expect(codeOf(invite(alice), root, { ...invited, authority: new Uint8Array(32) }), 'nobody is the authority').toBe('not-authority')
+    expect(codeOf(invite(alice), root, { ...invited, authority: new Uint8Array(32) }), 'the network has no authority').toBe('not-authority')
     const state = after([invite(alice)], root, invited)
     expect(state.agent(guest.publicKey)).toMatchObject({ nonce: 0, balance: 100_000n })
     expect(codeOf(compose.heartbeat(networkId, guest, 0, 0, networkId), state, invited)).not.toBe('unknown-sender')
@@ -252,16 +252,16 @@ describe('configuration changes', () => {
   it('accepts a change from the authority or a validator quorum, within the allowed range of epochs', () => {
     expect(codeOf(change(alice, soonest))).toBe('ok')
     expect(codeOf(change(alice, soonest - 1))).toBe('too-early')
-    expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS)), 'a change that waits keeps every other one out').toBe('ok')
+    expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS)), 'the latest allowed epoch, since a pending change blocks all others').toBe('ok')
     expect(codeOf(change(alice, soonest + MAX_CONFIG_NOTICE_EPOCHS + 1))).toBe('bad-config')
     expect(codeOf(change(alice, 4_000_000_000))).toBe('bad-config')
     expect(codeOf(change(bob, soonest))).toBe('not-authority')
     expect(codeOf(change(bob, soonest, approve([bob, carol])))).toBe('not-authority')
     expect(codeOf(change(bob, soonest, approve([bob, carol, dave])))).toBe('ok')
-    expect(codeOf(change(bob, soonest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))), 'strangers do not count').toBe('not-authority')
+    expect(codeOf(change(bob, soonest, approve([bob, signerAt(70), signerAt(71), signerAt(72)]))), 'approvals from non-validators do not count').toBe('not-authority')
     const inspected = inspectTransaction(networkId, change(bob, soonest, approve([bob, carol, dave])))
     expect(inspected.ok && inspected.value.length).toBe(4)
-    expect(codeOf(change(bob, soonest, approve([bob, carol, dave]).reverse())), 'each voter once, in order').toBe('bad-config')
+    expect(codeOf(change(bob, soonest, approve([bob, carol, dave]).reverse())), 'approvals must be sorted by voter').toBe('bad-config')
     expect(codeOf(change(alice, soonest, [], 0, { ...config, family: 99 }))).toBe('bad-config')
     expect(codeOf(change(alice, soonest, [], 1), after([change(alice, soonest)]))).toBe('already-scheduled')
   })
@@ -314,11 +314,11 @@ describe('recovery checkpoints', () => {
 
   it('accepts a checkpoint only from the authority and only with a valid validator list', () => {
     const included = (transaction: Transaction, parent: BlockEntry) => makeBlock(net, parent, { transactions: [transaction] }).transactions!.length
-    expect(included(anchorOn(net, one), two), 'one block later, too').toBe(1)
-    expect(included(anchorOn(net, two, bob), two), 'another key').toBe(0)
-    expect(included(anchorOn(net, two, alice, [alice, signerAt(90)]), two), 'a stranger as validator').toBe(0)
-    expect(included(anchorOn(net, two, alice, [alice, alice]), two), 'one validator twice').toBe(0)
-    expect(included(anchorOn(net, two, alice, []), two), 'nobody').toBe(0)
+    expect(included(anchorOn(net, one), two), 'still valid one block later').toBe(1)
+    expect(included(anchorOn(net, two, bob), two), 'signed by a key other than the authority').toBe(0)
+    expect(included(anchorOn(net, two, alice, [alice, signerAt(90)]), two), 'an unregistered validator').toBe(0)
+    expect(included(anchorOn(net, two, alice, [alice, alice]), two), 'a duplicate validator').toBe(0)
+    expect(included(anchorOn(net, two, alice, []), two), 'no validators').toBe(0)
   })
 })
 

@@ -169,7 +169,7 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
   if (number % MAX_SKETCHES < sketches.length) sketches.set(number % MAX_SKETCHES, sketch)
   else sketches.push(sketch)
   const agent = edit.agent(creator)
-  assert(agent !== null, 'a creator is registered')
+  assert(agent !== null, 'the creator of a meme must be registered')
   const boost = activeAlliances(edit, agent).reduce((most, { offer }) => Math.max(most, offer.terms.memeBoost), 0)
   edit.update(creator, fameAfter(agent, score.quality, boost, height))
   for (const reference of references) refer(edit, creator, reference, height)
@@ -182,7 +182,7 @@ export function publishMeme(edit: StateEdit, creator: Uint8Array, payload: MemeP
 function refer(edit: StateEdit, creator: Uint8Array, reference: Uint8Array, height: number): void {
   const place = memePlace(edit, reference)
   const author = edit.place(creator)
-  assert(author !== null, 'a creator is registered')
+  assert(author !== null, 'the creator of a meme must be registered')
   if (place === null || equalBytes(memeAt(edit, place).creator, creator)) return
   const { reactions } = influenceAt(edit, place)
   if (reactions.length < MAX_REACTIONS && !reactions.some(({ agent }) => agent === author)) react(edit, creator, place, REACTION_REFERENCE, height)
@@ -198,7 +198,7 @@ export function react(edit: StateEdit, reactor: Uint8Array, place: number, kind:
   const row = REACTIONS.find(({ number }) => number === kind)
   const from = edit.place(reactor)
   const creator = edit.place(meme.creator)
-  assert(row !== undefined && from !== null && creator !== null, 'checked')
+  assert(row !== undefined && from !== null && creator !== null, 'the transaction must have passed its check')
   const record = edit.view.social.memeInfluence.get(place)
   record.reactions.push(record.reactions.type.elementType.toViewDU({ agent: from, kind, height }))
   const all = influenceAfter(edit, place)

@@ -102,7 +102,7 @@ function fromV2(old: StateV2, index: StateIndex): WorldState {
     plots: old.plots
   }
   const { height, timestamp, seed, previousSeed, recent, transactions } = old.chain
-  assert(timestamp <= BigInt(Number.MAX_SAFE_INTEGER), 'times of version 2 are below 2^53, too')
+  assert(timestamp <= BigInt(Number.MAX_SAFE_INTEGER), 'a version 2 timestamp must be below 2^53')
   const unknown = new Uint8Array(32)
   value.blocks = {
     schemaVersion: STATE_VERSION,

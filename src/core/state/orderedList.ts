@@ -152,7 +152,7 @@ export function linkAt(list: OrderedList, index: KeyIndex, key: Uint8Array, plac
 export function unlink(list: OrderedList, index: KeyIndex, place: number): void {
   const key = list.keyAt(place)
   const below = neighbourBelow(list, index, key)
-  assert(after(list, below) === place + 1, 'the order names every record')
+  assert(after(list, below) === place + 1, 'every record must be linked into the key order')
   if (below === 0) list.first = list.nextAt(place)
   else list.setNext(below - 1, list.nextAt(place))
 }

@@ -87,5 +87,5 @@ export function packWitness({ leaves, ...rest }: StateWitness): PackedWitness {
 /** @returns the witness, which is not yet verified, or `malformed-witness` */
 export function unpackWitness({ nodes, ...rest }: PackedWitness): Result<StateWitness> {
   const leaves = unpackNodes(nodes)
-  return leaves === null ? fail('malformed-witness', 'its nodes are not packed as they should be') : ok({ ...rest, leaves })
+  return leaves === null ? fail('malformed-witness', 'the witness nodes are not packed canonically') : ok({ ...rest, leaves })
 }

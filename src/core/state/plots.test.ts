@@ -58,7 +58,7 @@ describe('plot registry', () => {
       Array.from({ length: MAX_PLOTS_PER_OWNER }, (_, i) => seedAt(i + 3))
     )
     expect(codeOf(register(alice, 18, 19), state, 20)).toBe('already-registered')
-    expect(codeOf(register(alice, 0, 19), state, 20), 'one that has given way').toBe('ok')
+    expect(codeOf(register(alice, 0, 19), state, 20), 'an evicted plot can be registered again').toBe('ok')
   })
 
   it('finds each owner\'s plots on every branch and after a restart', () => {
@@ -74,7 +74,7 @@ describe('plot registry', () => {
 
   it('evicts plots of departed or silent owners when it is full', () => {
     const full = fullOf(bob)
-    expect(codeOf(register(alice, 0), full, 10), 'its owner is here').toBe('registry-full')
+    expect(codeOf(register(alice, 0), full, 10), 'the owner is still present').toBe('registry-full')
     const silent = after([register(alice, 0)], full, 17)
     expect(silent.plots()).toHaveLength(MAX_PLOTS)
     expect(silent.plotPlaces(alice.publicKey)).toHaveLength(1)

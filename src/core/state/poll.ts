@@ -27,15 +27,15 @@ export const poll: CustomKind<PollMemory, PollAction> = {
   initial: { question: new Uint8Array(0), options: [], askedBy: 0, askedAt: 0, answers: [] },
   check(memory, action, { height }) {
     if (action.step === POLL_ASK) {
-      if (!isOver(memory, height)) return 'another question is open'
-      if (!isText(action.question, MAX_QUESTION)) return `a question is 1…${MAX_QUESTION} characters of text`
+      if (!isOver(memory, height)) return 'another poll is still open'
+      if (!isText(action.question, MAX_QUESTION)) return `the question must be 1 to ${MAX_QUESTION} characters of text`
       return action.options.length >= 2 && action.options.every(option => isText(option, MAX_OPTION))
         ? null
-        : `two or more answers of 1…${MAX_OPTION} characters`
+        : `a poll needs at least two answers of 1 to ${MAX_OPTION} characters each`
     }
-    if (action.step !== POLL_ANSWER) return 'neither a question nor an answer'
-    if (isOver(memory, height)) return 'no question is open'
-    return action.option < memory.options.length ? null : 'there is no such answer'
+    if (action.step !== POLL_ANSWER) return 'the poll action must be a question or an answer'
+    if (isOver(memory, height)) return 'no poll is open'
+    return action.option < memory.options.length ? null : 'the poll has no such answer'
   },
   step(memory, { step, question, options, option }, { sender, height }) {
     if (step === POLL_ASK) return { question, options, askedBy: sender, askedAt: height, answers: [] }

@@ -42,7 +42,7 @@ describe('mining pool', () => {
     () => {
       const { room, made, earned } = mined(60)
       const reward = Number(room.network.genesis.blockReward)
-      expect(earned[2], 'who is in no pool keeps all').toBe(made[2] * reward)
+      expect(earned[2], 'an agent outside the pool keeps its whole reward').toBe(made[2] * reward)
       expect(earned[0] + earned[1]).toBe((made[0] + made[1]) * reward)
       // The earnings have the same 1 : 2 ratio as the plots.
       expect(earned[0] / (earned[0] + earned[1])).toBeCloseTo(1 / 3, 1)

@@ -126,12 +126,12 @@ describe('random transaction histories', () => {
             const context = { state: edit, height: room.next, genesis, networkId }
             const root = toHex(edit.preview().root)
             const refusal = checkTransaction(context, transaction)
-            expect(toHex(edit.preview().root), 'T024: checking writes nothing').toBe(root)
+            expect(toHex(edit.preview().root), 'a check must not write').toBe(root)
             if (refusal === null) {
               applyTransaction(context, transaction)
               const after = edit.finish()
               expect(toHex(after.root)).not.toBe(toHex(before.root))
-              expect(toHex(rootAnew(after)), 'S4: from the records alone').toBe(toHex(after.root))
+              expect(toHex(rootAnew(after)), 'S4: the root recomputed from the records must match').toBe(toHex(after.root))
               // Submit one transaction per block, so that no transaction can invalidate another.
               if (!said && room.refusal(transaction) === null) {
                 room.say(transaction)
@@ -142,8 +142,8 @@ describe('random transaction histories', () => {
             expect(toHex(before.root)).toBe(toHex(rootAnew(before)))
           }
           room.mine()
-          expect(before.encode(), 'S7: the state before is what it was').toEqual(bytes)
-          expect(supplyOf(room.state), 'S6').toBe(whole)
+          expect(before.encode(), 'S7: the parent state must be unchanged').toEqual(bytes)
+          expect(supplyOf(room.state), 'S6: the supply must be conserved').toBe(whole)
         }
       }),
       { numRuns: 12, seed: 4 }
@@ -173,16 +173,16 @@ describe('Merkle proofs of state records', () => {
   room.say(room.leaveAlliance(2, allianceAt(room, 0)), room.social(1, 2, 3, 500n)).mine()
   const { state } = room
   const leaves: [string, (string | number)[]][] = [
-    ['T037 an agent', ['agents', 'records', 2]],
-    ['T038 an alliance', ['social', 'alliances', 0]],
-    ['T038 a relation', ['social', 'relationships', state.place(room.key(0))!, 0]],
-    ['T038 a drama', ['social', 'drama', 'events', 0]],
-    ['T020 what came of a meme', ['social', 'memeInfluence', 0]],
-    ['T039 a meme', ['memes', 'records', 0]],
-    ['T040 a block', ['blocks', 'recent', 1]],
-    ['T066 a conflict', ['social', 'conflicts', 0]],
+    ['an agent', ['agents', 'records', 2]],
+    ['an alliance', ['social', 'alliances', 0]],
+    ['a trust relation', ['social', 'relationships', state.place(room.key(0))!, 0]],
+    ['a drama event', ['social', 'drama', 'events', 0]],
+    ['the influence of a meme', ['social', 'memeInfluence', 0]],
+    ['a meme', ['memes', 'records', 0]],
+    ['a block record', ['blocks', 'recent', 1]],
+    ['a conflict', ['social', 'conflicts', 0]],
     ['the treasury', ['agents', 'treasury']],
-    ['what is due', ['social', 'agenda', 0]]
+    ['an agenda entry', ['social', 'agenda', 0]]
   ]
 
   it.each(leaves)('proves %s, and fails with a different leaf, position or sibling', (_, path) => {

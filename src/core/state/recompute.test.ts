@@ -24,7 +24,7 @@ describe('recomputeRoot', () => {
     const { root, steps } = run(room.state)
     expect(toHex(root)).toBe(toHex(room.state.root))
     expect(toHex(State.hashTreeRoot(State.deserialize(room.state.encode())))).toBe(toHex(root))
-    expect(steps, 'it pauses').toBeGreaterThan(3)
+    expect(steps, 'the computation yields between steps').toBeGreaterThan(3)
   })
 
   it('detects a record that does not match its cached hash', () => {

@@ -12,6 +12,7 @@ import type { WorldState } from './worldState'
 
 /** Number of records hashed per step, which takes one or two milliseconds. */
 const RECORDS_PER_STEP = 16
+/** The generalised index of a list's left child, which holds its elements. */
 const LEFT_HALF = 2n
 
 interface AnyType {

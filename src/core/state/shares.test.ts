@@ -29,7 +29,7 @@ const roomOf = (rules = RULES) => createSpaceNetwork([256, 256, 512], rules)
 function next(network, parent, transactions) {
   const made = makeBlock(network, parent, { transactions })
   const result = executeBlock(network.rules, parent.state, parent.hashBytes, made.header, made.transactions)
-  expect(result.ok, 'another node comes to the same state').toBe(true)
+  expect(result.ok, 'another node must reach the same state').toBe(true)
   return made
 }
 
@@ -44,10 +44,10 @@ describe('share transactions', () => {
 
   it('accepts valid shares and rejects shares that the sender\'s plots cannot produce', () => {
     expect(codeOf(right)).toBe('ok')
-    expect(codeOf(right, 1), 'a plot of somebody else').toBe('bad-share')
+    expect(codeOf(right, 1), 'a plot of another owner').toBe('bad-share')
     expect(codeOf({ ...right, shares: [{ plot: 9, page: 0 }] }), 'no such plot').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [{ plot: 0, page: 32 }] }), 'behind its end').toBe('bad-share')
-    expect(codeOf({ ...right, shares: [right.shares[0], right.shares[0]] }), 'twice').toBe('bad-share')
+    expect(codeOf({ ...right, shares: [{ plot: 0, page: 32 }] }), 'a page past the end of the plot').toBe('bad-share')
+    expect(codeOf({ ...right, shares: [right.shares[0], right.shares[0]] }), 'a duplicate share').toBe('bad-share')
     expect(codeOf({ ...right, shares: [] })).toBe('bad-share')
   })
 

@@ -102,7 +102,7 @@ describe('register', () => {
     expect(codeOf(joining, after([joining]))).toBe('nonce-used')
     expect(codeOf({ ...joining, nonce: 1 }, after([joining]))).toBe('already-registered')
     expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED })).toBe('not-invited')
-    expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED, authority: newcomer.publicKey }), 'nobody could invite the one who invites').toBe(
+    expect(codeOf(joining, root.state!, { membership: MEMBERSHIP_INVITED, authority: newcomer.publicKey }), 'the authority needs no invitation').toBe(
       'ok'
     )
     expect(codeOf({ ...joining, fee: 1n })).toBe('bad-fee')
@@ -156,10 +156,10 @@ describe('heartbeat', () => {
       return built.transactions.length
     }
     for (const height of [12, 11, 5]) expect(naming(height, blocks[height]!.hashBytes), `height ${height}`).toBe(1)
-    expect(naming(4, blocks[4]!.hashBytes), 'older than a lifetime').toBe(0)
-    expect(naming(13, parent.hashBytes), 'the future').toBe(0)
+    expect(naming(4, blocks[4]!.hashBytes), 'older than the heartbeat lifetime').toBe(0)
+    expect(naming(13, parent.hashBytes), 'a future height').toBe(0)
     expect(naming(12, blocks[11]!.hashBytes), 'the hash of another height').toBe(0)
-    expect(naming(11, new Uint8Array(32)), 'a foreign block').toBe(0)
+    expect(naming(11, new Uint8Array(32)), 'a block from another chain').toBe(0)
     const context = { state: parent.state!.edit(), height: 13, genesis: net.genesis, networkId: net.networkId }
     expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 13, parent.hashBytes))?.code).toBe('stale-heartbeat')
     expect(checkTransaction(context, compose.heartbeat(net.networkId, alice, 0, 4, blocks[4]!.hashBytes))?.code).toBe('stale-heartbeat')
@@ -184,9 +184,9 @@ describe('equivocation evidence', () => {
     expect(state.agent(liar.publicKey)).toMatchObject({ status: AGENT_PENALISED, balance: GRANT / 2n })
     expect(state.treasury).toBe(genesis.treasury + GRANT / 2n)
     expect(supplyOf(state)).toBe(supplyOf(root.state!))
-    expect(codeOf(report(first, second, witness, 1), state), 'once only').toBe('already-penalised')
+    expect(codeOf(report(first, second, witness, 1), state), 'an agent is penalised only once').toBe('already-penalised')
     expect(codeOf(compose.transfer(networkId, liar, 0, witness.publicKey, 1n), state)).toBe('penalised')
-    expect(codeOf(compose.heartbeat(networkId, liar, 0, 0, networkId), state), 'there is no way back').toBe('penalised')
+    expect(codeOf(compose.heartbeat(networkId, liar, 0, 0, networkId), state), 'a penalised agent cannot return').toBe('penalised')
   })
 
   it('rejects headers that are out of order, identical, or differ in proposer, height or parent', () => {
@@ -359,7 +359,7 @@ describe('snapshots (S8)', () => {
       expect(again.sets).toEqual(state.sets)
       expect(net.rules.familyOf(again).ranking(again)).toEqual(net.rules.familyOf(state).ranking(state))
       const plain = decode(State, bytes)
-      expect(plain.ok && toHex(State.hashTreeRoot(plain.value)), 'a second computation, without the tree').toBe(toHex(state.root))
+      expect(plain.ok && toHex(State.hashTreeRoot(plain.value)), 'the root computed without the tree must match').toBe(toHex(state.root))
       const spoiled = bytes.slice()
       spoiled[TREASURY_AT]! ^= 1
       expect(toHex(WorldState.decode(spoiled, new StateIndex()).root)).not.toBe(toHex(state.root))

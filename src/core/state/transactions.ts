@@ -107,9 +107,9 @@ function parse(transaction: Transaction): Reading {
 
 function read(transaction: Transaction): Reading {
   const rule = RULES.get(transaction.kind) as Rule<unknown> | undefined
-  if (rule === undefined) return refuse('unknown-transaction', `kind ${transaction.kind}`)
+  if (rule === undefined) return refuse('unknown-transaction', `unknown transaction kind ${transaction.kind}`)
   if (rule.payload === null)
-    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : refuse('malformed', 'this kind has no payload')
+    return transaction.payload.length === 0 ? { ok: true, value: { rule, payload: null } } : refuse('malformed', 'this transaction kind must have an empty payload')
   const payload = decode(rule.payload, transaction.payload, MAX_PAYLOAD_BYTES)
   if (!payload.ok) return refuse(payload.code as StateError, payload.detail)
   const shape = rule.shape?.(payload.value)
@@ -133,10 +133,10 @@ export function checkTransaction(context: TransactionContext, transaction: Trans
   if (!parsed.ok) return parsed
   const { rule, payload } = parsed.value
   const sender = context.state.agent(transaction.sender)
-  if (sender === null && transaction.kind !== TX_REGISTER) return refuse('unknown-sender', 'register first')
+  if (sender === null && transaction.kind !== TX_REGISTER) return refuse('unknown-sender', 'the sender must register first')
   if (sender?.status === AGENT_PENALISED) return refuse('penalised')
   const expected = sender?.nonce ?? 0
-  if (transaction.nonce !== expected) return refuse(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected ${expected}, got ${transaction.nonce}`)
+  if (transaction.nonce !== expected) return refuse(transaction.nonce < expected ? 'nonce-used' : 'nonce-gap', `expected nonce ${expected}, got ${transaction.nonce}`)
   if (sender !== null && sender.balance < transaction.fee) return refuse('insufficient-balance')
   return rule.check(context, transaction, payload, sender)
 }
@@ -147,7 +147,7 @@ export function checkTransaction(context: TransactionContext, transaction: Trans
  */
 export function applyTransaction(context: TransactionContext, transaction: Transaction): void {
   const parsed = parse(transaction)
-  assert(parsed.ok, 'applying an unchecked transaction')
+  assert(parsed.ok, 'a transaction must be checked before it is applied')
   const { rule, payload } = parsed.value
   const sender = context.state.agent(transaction.sender)
   if (sender !== null)

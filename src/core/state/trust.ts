@@ -16,6 +16,7 @@ const DECAY_PART = 64
 export const DECAY_STEPS = 214
 /** A relation is dropped when an update leaves its absolute trust below this value. */
 const FAINT = 16
+/** Upper limits of absolute trust and of influence. */
 const MOST_TRUST = 1000
 const MOST_INFLUENCE = 1000
 /** Each active alliance increases the weight of an agent's reputation by this much. */
@@ -40,7 +41,7 @@ export const TRUST_OF = {
   offerPaid: 200
 } as const
 
-/** −1000 … 1000. */
+/** Limits trust to the range −1000 to 1000. */
 function clampTrust(trust: number): number {
   return Math.max(-MOST_TRUST, Math.min(MOST_TRUST, trust))
 }
@@ -203,7 +204,7 @@ export function influenceOf(state: StateReader, place: number, height: number): 
  */
 export interface InfluenceParts {
   influence: number
-  /** 0 … 1000. */
+  /** Ranges from 0 to 1000. */
   reputation: number
   /** 1000, plus a bonus for each active alliance. */
   allied: number

@@ -93,7 +93,7 @@ describe('block verification with a witness', () => {
     // incomplete.
     const blind = check(step, { ...witness, agents: [], memes: [], alliances: [] })
     expect(blind.ok ? toHex(blind.value) : blind.code).toSatisfy((said: string) => said === toHex(step.block.header.stateRoot) || said === 'incomplete-witness')
-    expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'hints that lead nowhere are no harm').toBeTypeOf('boolean')
+    expect(check(step, { ...witness, agents: [999_999, 3] }).ok, 'wrong hints must not cause an exception').toBeTypeOf('boolean')
   })
 
   // The ten seeds cover 10,000 corrupted witnesses in total.

@@ -230,7 +230,7 @@ export function checkWitness(
   for (const transaction of transactions) {
     const checks = inspectTransaction(rules.networkId, transaction)
     if (!checks.ok) return refused('bad-transaction', checks.code)
-    if (!checks.value.every(verify)) return refused('bad-signature', 'of an agent')
+    if (!checks.value.every(verify)) return refused('bad-signature', 'a transaction has an invalid signature')
   }
   try {
     const done = executeBlock(
@@ -242,7 +242,7 @@ export function checkWitness(
     )
     if (!done.ok) return done.code === 'bad-state-root' ? refused('wrong-new-root') : refused('rule-broken', done.code)
     const message = proposalBytes(rules.networkId, blockHash(rules.networkId, header))
-    return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : refused('bad-signature', 'of the proposer')
+    return verify({ publicKey: header.proposer, message, signature }) ? ok(done.value.root) : refused('bad-signature', 'the signature of the proposer is invalid')
   } catch {
     // A rule tried to read a node that the witness omits.
     return refused('incomplete-witness')

@@ -356,7 +356,7 @@ export class WorldState extends StateReader {
   /** The validator set of the next height. */
   get currentSet(): ValidatorSet {
     const [current] = this.sets
-    assert(current !== undefined, 'a state has validators')
+    assert(current !== undefined, 'a state must have a validator set')
     return current
   }
 
@@ -450,7 +450,7 @@ export class StateEdit extends StateReader {
   /** Writes the given fields of a registered agent. */
   update(publicKey: Uint8Array, change: Change): void {
     const found = this.#find(publicKey)
-    assert(found !== null, 'only registered agents are updated')
+    assert(found !== null, 'only a registered agent can be updated')
     const { record, node } = changed(found.record, change)
     found.record = record
     if (change.status !== undefined || change.lastHeartbeat !== undefined) this.stirred.add(found.place)

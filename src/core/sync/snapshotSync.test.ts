@@ -228,7 +228,7 @@ describe('SnapshotSync with invalid or useless replies', () => {
   it('penalises a peer whose block or manifest does not match the header', () => {
     const [block] = small.reply.blocks
     const strange = { ...block!, header: { ...block!.header, timestamp: 1 } }
-    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [strange] } })).toEqual({ phase: 'failed', penalised: ['a snapshot with another block'] })
+    expect(outcomeOf({ ...small, reply: { ...small.reply, blocks: [strange] } })).toEqual({ phase: 'failed', penalised: ['snapshot: the block does not match the state header'] })
     expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: big.manifest } })).toEqual({ phase: 'failed', penalised: ['manifest: other-state'] })
     expect(outcomeOf({ ...small, reply: { ...small.reply, manifest: small.manifest.slice(1) } }).penalised).toEqual([expect.stringMatching(/^manifest: /)])
   })
@@ -248,7 +248,7 @@ describe('SnapshotSync with invalid or useless replies', () => {
     bench.ask()
     const [id, ask] = [...bench.asks][0]!
     expect(ask.kind).toBe('chunks')
-    expect(bench.sync.takeChunks(id, [])).toMatch(/another number/)
+    expect(bench.sync.takeChunks(id, [])).toMatch(/different number/)
     expect(bench.sync.progress.peers).toBe(0)
   })
 })

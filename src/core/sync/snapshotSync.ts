@@ -304,7 +304,7 @@ export class SnapshotSync {
     const [header] = headers
     const [block] = blocks
     if (header === undefined || block === undefined || header.header.height <= this.above) return null
-    if (!sameBlock(this.network.networkId, header, block)) return this.#expose(peer.name, 'a snapshot with another block')
+    if (!sameBlock(this.network.networkId, header, block)) return this.#expose(peer.name, 'snapshot: the block does not match the state header')
     const way = new HeaderSync(this.network, this.trusted)
     this.#shown = { peer: peer.name, header, block, manifest, way }
     this.#phase = 'headers'
@@ -376,7 +376,7 @@ export class SnapshotSync {
     const ask = this.#asks.get(id)
     const peer = this.#answered(id, 'chunks')
     if (peer === null || ask?.kind !== 'chunks' || this.#assembly === null) return null
-    if (chunks.length !== ask.roots.length) return this.#expose(peer.name, 'chunks: another number than asked for')
+    if (chunks.length !== ask.roots.length) return this.#expose(peer.name, 'chunks: the reply has a different number of chunks than requested')
     for (const [i, root] of ask.roots.entries()) {
       const bytes = chunks[i]!
       if (bytes.length === 0) peer.state.lacks.add(root)
@@ -406,7 +406,7 @@ export class SnapshotSync {
    * @param index Receives the registry positions of the state's agents.
    */
   outcome(index: StateIndex): SyncOutcome {
-    assert(this.#target !== null && this.#assembly !== null, 'the way is complete')
+    assert(this.#target !== null && this.#assembly !== null, 'the snapshot sync must be complete')
     return { ...this.#target, state: this.#assembly.finish(index) }
   }
 
@@ -453,7 +453,7 @@ function sameBlock(networkId: Uint8Array, { header }: StateHeader, block: Block)
 export function rootBytes(roots: readonly string[]): Uint8Array[] {
   return roots.map(root => {
     const bytes = fromHex(root)
-    assert(bytes?.length === 32, 'a chunk is named by 32 bytes of hex')
+    assert(bytes?.length === 32, 'a chunk root must be 32 bytes of hex')
     return bytes
   })
 }

@@ -95,7 +95,7 @@ describe('evaluateBlock delays a vote by 0 to 7 slots (R8)', () => {
         expect(reasons.length).toBeLessThanOrEqual(4)
         expect(new Set(reasons.map(({ code }) => code)).size).toBe(reasons.length)
         for (const { points } of reasons) expect(Number.isInteger(points) && points !== 0 && Math.abs(points) < 4096).toBe(true)
-        expect(judge(personality, facts, { judge: key, block }), 'a run can be replayed').toEqual(judgement)
+        expect(judge(personality, facts, { judge: key, block }), 'the evaluation is deterministic').toEqual(judgement)
       }),
       { numRuns: 2000 }
     )
@@ -182,7 +182,7 @@ describe('personality-specific rules', () => {
   it('makes a lawful agent give the lowest score to a proposer that equivocated', () => {
     const caught = of(personalityOf('lawful'), { equivocated: true, technical: 1000, social: 1000, meme: 1000 })
     expect(caught).toEqual({ score: -600, verdict: 'reject', tasteSlots: 7, reasons: [{ code: REASON_CODES.equivocation, points: -600 }] })
-    expect(scoreOf('neutral', { equivocated: true }), 'nobody else looks at that').toBe(scoreOf('neutral'))
+    expect(scoreOf('neutral', { equivocated: true }), 'other personalities ignore equivocation').toBe(scoreOf('neutral'))
   })
 
   it('makes a neutral agent follow the majority only when its score is close to zero', () => {
@@ -195,20 +195,20 @@ describe('personality-specific rules', () => {
     const worse = { technical: 400 }
     expect(scoreOf('neutral', worse)).toBe(-40)
     expect(scoreOf('neutral', { ...worse, seen: { approve: 3, reject: 0 } })).toBe(40)
-    expect(scoreOf('neutral', { technical: 500, seen: { approve: 0, reject: 1 } }), 'a score of zero can be turned, too').toBe(-1)
-    expect(scoreOf('neutral', { technical: 750, seen: { approve: 0, reject: 9 } }), 'a hundred points are enough to be sure').toBe(100)
+    expect(scoreOf('neutral', { technical: 500, seen: { approve: 0, reject: 1 } }), 'the majority can overturn a score of zero').toBe(-1)
+    expect(scoreOf('neutral', { technical: 750, seen: { approve: 0, reject: 9 } }), 'a score of 100 is not overturned').toBe(100)
   })
 
   it('shifts a chaotic agent\'s inputs according to its mood', () => {
     const calm = scoreOf('chaotic')
     expect(scoreOf('chaotic', { mood: 'happy' }) - calm).toBe(70)
-    expect(scoreOf('chaotic', { mood: 'frustrated' }) - calm, 'without whims').not.toBe(0)
+    expect(scoreOf('chaotic', { mood: 'frustrated' }) - calm, 'frustration changes the score even with the base chaos at zero').not.toBe(0)
     expect(scoreOf('chaotic', { technical: 800, mood: 'excited' }) - scoreOf('chaotic', { technical: 800 })).toBe(100)
     const scores = Array.from({ length: 3000 }, (_, i) => {
       const block = Uint8Array.of(i & 255, i >> 8)
       return of(personalityOf('chaotic'), { mood: 'frustrated' }, { judge: bytes(9), block }).score
     })
-    expect(Math.min(...scores), 'frustration makes the whims larger').toBeLessThan(calm - 40 - 450)
+    expect(Math.min(...scores), 'frustration increases the noise').toBeLessThan(calm - 40 - 450)
     expect(scoreOf('lawful', { mood: 'frustrated' })).toBe(scoreOf('lawful'))
   })
 
@@ -221,7 +221,7 @@ describe('personality-specific rules', () => {
   it('makes a greedy agent count fees, and count offers only once they are paid on the chain', () => {
     const none = scoreOf('greedy')
     expect(scoreOf('greedy', { fees: TARGET_FEES }) - none).toBe(350)
-    expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'enough is enough').toBe(350)
+    expect(scoreOf('greedy', { fees: 100n * TARGET_FEES }) - none, 'fees above the target earn no more points').toBe(350)
     expect(scoreOf('greedy', { offers: [{ amount: TARGET_FEES, paid: false }] })).toBe(none)
     expect(scoreOf('greedy', { offers: [{ amount: TARGET_FEES, paid: true }] }) - none).toBe(350)
     expect(scoreOf('greedy', { fees: TARGET_FEES / 2n }) - none).toBe(175)
@@ -234,7 +234,7 @@ describe('personality-specific rules', () => {
     const split = (approve: number, reject: number) => scoreOf('dramatic', { drama: 2, seen: { approve, reject } }) - calm
     expect([split(2, 3), split(3, 2), split(1, 1)]).toEqual([60, 60, 60])
     expect([split(1, 2), split(2, 1), split(1, 0), split(0, 0)]).toEqual([0, 0, 0, 0])
-    expect(scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }), 'no more than everything').toBe(scoreOf('dramatic', { drama: 10 }))
+    expect(scoreOf('dramatic', { drama: 10, seen: { approve: 1, reject: 1 } }), 'the bonus cannot raise the input above its maximum').toBe(scoreOf('dramatic', { drama: 10 }))
   })
 
   it('makes a rational agent use the proposer\'s track record instead of their relationship', () => {

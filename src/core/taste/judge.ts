@@ -72,7 +72,7 @@ export interface Facts {
   readonly fees: bigint
   /** Payments that the proposer has offered this agent. Only those paid on the chain count. */
   readonly offers: readonly { readonly amount: bigint; readonly paid: boolean }[]
-  /** 0 … 10. */
+  /** The drama level, from 0 to 10. */
   readonly drama: number
   /** The opinions on this block received from other agents so far. */
   readonly seen: { readonly approve: number; readonly reject: number }

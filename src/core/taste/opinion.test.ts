@@ -58,6 +58,6 @@ describe('opinion messages', () => {
     ]
     for (const change of bad) expect(checkOpinion({ ...opinion, ...change })).toMatchObject({ code: 'bad-opinion' })
     expect(checkOpinion({ ...opinion, verdict: VERDICT_REJECT, score: POINTS_OFFSET - 1 })).toBeNull()
-    expect(checkOpinion({ ...opinion, reasons: [{ code: 250, points: POINTS_OFFSET }] }), 'a reason of a newer version').toBeNull()
+    expect(checkOpinion({ ...opinion, reasons: [{ code: 250, points: POINTS_OFFSET }] }), 'an unknown reason code from a newer version is accepted').toBeNull()
   })
 })

@@ -49,7 +49,7 @@ export function statedIn({ verdict, score, reasons }: Opinion): Stated {
  * @returns `bad-opinion`, or null if the opinion is valid
  */
 export function checkOpinion({ verdict, score, reasons }: Opinion): Failure | null {
-  if (verdict !== (score >= POINTS_OFFSET ? VERDICT_APPROVE : VERDICT_REJECT)) return fail('bad-opinion', 'the verdict is not that of the score')
+  if (verdict !== (score >= POINTS_OFFSET ? VERDICT_APPROVE : VERDICT_REJECT)) return fail('bad-opinion', 'the verdict does not match the score')
   const codes = new Set(reasons.map(({ code }) => code))
-  return codes.size === reasons.length ? null : fail('bad-opinion', 'a reason is named twice')
+  return codes.size === reasons.length ? null : fail('bad-opinion', 'a reason code appears more than once')
 }

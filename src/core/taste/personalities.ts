@@ -83,7 +83,7 @@ export function defaultPersonality(publicKey: Uint8Array): Personality {
 export function checkPersonality({ weights, threshold, chaos, traits }: Personality): Failure | null {
   const shares = Object.values(weights)
   const isMilli = (value: number): boolean => Number.isInteger(value) && value >= 0 && value <= 1000
-  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isMilli)) return fail('bad-personality', 'every number is an integer from 0 to 1000')
-  if (shares.reduce((sum, share) => sum + share, 0) !== 1000) return fail('bad-personality', 'the four weights add up to 1000')
+  if (![...shares, threshold, chaos, ...Object.values(traits)].every(isMilli)) return fail('bad-personality', 'every value must be from 0 to 1000, in whole thousandths')
+  if (shares.reduce((sum, share) => sum + share, 0) !== 1000) return fail('bad-personality', 'the weights technical, social, meme and extra must add up to 1000')
   return null
 }

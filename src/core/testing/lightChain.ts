@@ -81,7 +81,7 @@ export function finalisedBy(networkId: Uint8Array, header: Header, members: read
     members.flatMap(member => {
       const key = toHex(member.publicKey)
       const signer = signers.get(key)
-      assert(signer !== undefined, 'a member has a key')
+      assert(signer !== undefined, 'every member must have a signer')
       if (weight >= needed) return []
       weight += member.weight
       return [[key, signVote(networkId, { kind: VOTE_FINALISE, height: header.height, hash }, signer)] as const]

@@ -56,7 +56,7 @@ function transactionsAt(height: number, network: TestNetwork, parent: BlockEntry
 function blockVector(entry: BlockEntry, parent: BlockEntry, network: TestNetwork): object {
   const { header } = entry
   const output = ECVRF.output(header.vrf)
-  assert(output !== null && entry.state !== null, 'made a moment ago')
+  assert(output !== null && entry.state !== null, 'a newly built block must have a state and a VRF output')
   return {
     height: header.height,
     ranking: network.rules

@@ -72,7 +72,7 @@ export function makeBlock(
   parent: BlockEntry,
   { rank = 0, timestamp, transactions = [] }: { rank?: number; timestamp?: number; transactions?: Transaction[] } = {}
 ): BlockEntry {
-  assert(parent.state !== null, 'a parent has a state')
+  assert(parent.state !== null, 'the parent must have a state')
   const { state } = parent
   const family = network.rules.familyOf(state)
   const clock = clockOn(parent)
@@ -83,7 +83,7 @@ export function makeBlock(
   // With a public ranking, `rank` is the exact rank. If claims decide the order, it is an index
   // into the signers' turns, best first.
   const found = family.ranking(state).length > 0 ? turns.find(({ turn }) => turn!.rank === rank) : turns[rank]
-  assert(found !== undefined, 'a founder has this rank')
+  assert(found !== undefined, 'one of the test signers must have the requested rank')
   const { signer } = found
   const turn = found.turn!
   const at = timestamp ?? family.timestamp(state, turn, family.dueAt(state))
@@ -94,7 +94,7 @@ export function makeBlock(
 
 /** Returns the round timing of a node that enters the round on time. */
 export function clockOn(parent: Pick<BlockEntry, 'state'>): RoundClock {
-  assert(parent.state !== null, 'a parent has a state')
+  assert(parent.state !== null, 'the parent must have a state')
   const { blockIntervalMs, slotMs } = parent.state.config
   const anchor = parent.state.timestamp + blockIntervalMs
   return { start: anchor, anchor, slotMs }
@@ -103,7 +103,7 @@ export function clockOn(parent: Pick<BlockEntry, 'state'>): RoundClock {
 /** Adds a block to a tree without its state, as if a peer had sent it. */
 export function addBlock(tree: BlockTree, block: BlockEntry, now = block.header.timestamp): BlockEntry {
   const added = tree.add(block.hashBytes, block.header, block.signature, block.transactions, now)
-  assert(added.ok, 'the block fits')
+  assert(added.ok, 'the tree must accept the block')
   return added.value
 }
 

@@ -96,16 +96,16 @@ export const ODD_SIGNATURES: Readonly<Record<string, { valid?: boolean; make: (d
   honest: { valid: true, make: draw => signed(honest(draw)) },
   altered: { valid: false, make: draw => altered(signed(honest(draw)), draw) },
   'wrong length': { valid: false, make: draw => wrongLength(signed(honest(draw)), draw) },
-  'S and the group order': { valid: false, make: draw => withS(signed(honest(draw)), s => s + L * BigInt(1 + draw(14))) },
-  'S at the edge': { make: draw => withS(signed(honest(draw)), () => drawOf(draw, [0n, 1n, L - 1n, L, L + 1n, 2n ** 255n, 2n ** 256n - 1n])) },
-  'small order in key and R': {
+  'S plus a multiple of the group order': { valid: false, make: draw => withS(signed(honest(draw)), s => s + L * BigInt(1 + draw(14))) },
+  'S at a boundary value': { make: draw => withS(signed(honest(draw)), () => drawOf(draw, [0n, 1n, L - 1n, L, L + 1n, 2n ** 255n, 2n ** 256n - 1n])) },
+  'small-order components in the key and R': {
     valid: true,
     make: draw => signed({ ...honest(draw), keyTorsion: drawOf(draw, SMALL_ORDER), nonceTorsion: drawOf(draw, SMALL_ORDER) })
   },
   'key of small order': { valid: true, make: withoutSecret },
-  'other encoding of R': { valid: true, make: draw => otherEncoding(draw, false) },
-  'other encoding of R, canonical one hashed': { valid: false, make: draw => otherEncoding(draw, true) },
-  'no point': {
+  'non-canonical encoding of R': { valid: true, make: draw => otherEncoding(draw, false) },
+  'non-canonical encoding of R with the canonical one hashed': { valid: false, make: draw => otherEncoding(draw, true) },
+  'random bytes that may not encode a point': {
     make: draw => ({ publicKey: drawBytes(draw, 32), message: drawBytes(draw, 4), signature: concat(drawBytes(draw, 63), Uint8Array.of(draw(16))) })
   }
 }

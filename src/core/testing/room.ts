@@ -97,9 +97,9 @@ export class Room {
     const ranking = this.network.rules.familyOf(this.state).ranking(this.state)
     const rank = ranking.findIndex(({ publicKey }) => this.signers.some(signer => compareBytes(signer.publicKey, publicKey) === 0))
     const block = makeBlock(this.network, this.tip, { rank: Math.max(0, rank), transactions: this.#waiting })
-    assert(block.transactions?.length === this.#waiting.length, 'the block takes all that was said')
+    assert(block.transactions?.length === this.#waiting.length, 'the block must include every submitted transaction')
     const again = executeBlock(this.network.rules, this.state, this.tip.hashBytes, block.header, block.transactions)
-    assert(again.ok, 'the block is valid')
+    assert(again.ok, 'the mined block must be valid')
     this.tip = block
     this.#waiting = []
     return this
@@ -116,7 +116,7 @@ export class Room {
 
   place(who: number): number {
     const place = this.state.place(this.key(who))
-    assert(place !== null, 'a founder is registered')
+    assert(place !== null, 'the agent must be registered')
     return place
   }
 

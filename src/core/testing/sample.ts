@@ -51,5 +51,5 @@ export function sampleOf(schema: unknown, draw: Draw): unknown {
   if (schema instanceof ContainerType || schema instanceof ContainerNodeStructType) {
     return Object.fromEntries(Object.entries(schema.fields as Record<string, unknown>).map(([name, field]) => [name, sampleOf(field, draw)]))
   }
-  throw new TypeError('a kind of schema that the sampler does not know')
+  throw new TypeError('sampleOf does not support this kind of SSZ schema')
 }

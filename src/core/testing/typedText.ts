@@ -145,8 +145,8 @@ const WORDS = [
 
 export const TYPED_TEXT: Readonly<Record<string, TypedKind>> = {
   'a word of any script': { verdict: 'plain', make: word },
-  'some words': { verdict: 'plain', make: draw => Array.from({ length: 2 + draw(4) }, () => word(draw)).join(' ') },
-  'words for programs': { verdict: 'plain', make: draw => of(draw, WORDS) },
+  'several words': { verdict: 'plain', make: draw => Array.from({ length: 2 + draw(4) }, () => word(draw)).join(' ') },
+  'strings with a special meaning to programs': { verdict: 'plain', make: draw => of(draw, WORDS) },
   markup: { verdict: 'plain', make: markup },
   formulas: { verdict: 'open', make: formula },
   emoji: { verdict: 'open', make: draw => some(draw, 6, () => emoji(draw)) },
@@ -156,7 +156,7 @@ export const TYPED_TEXT: Readonly<Record<string, TypedKind>> = {
   'look-alikes of spaces': { verdict: 'open', make: draw => some(draw, 6, () => pointIn(draw, of(draw, BLANKS)) + of(draw, ['', '', word(draw)])) },
   'control characters': { verdict: 'hidden', make: draw => inside(draw, pointIn(draw, of(draw, CONTROLS))) },
   'direction marks': { verdict: 'hidden', make: draw => inside(draw, pointIn(draw, of(draw, DIRECTIONS))) },
-  'half a character': {
+  'an unpaired surrogate': {
     verdict: 'hidden',
     make: draw =>
       inside(

@@ -62,7 +62,7 @@ describe('the validator set after a recovery checkpoint', () => {
     const table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters })
     table.run(2000 * (STAKE_AGE + 4))
     table.submit(0, { kind: 'reanchor' })
-    expect(table.cores[0]!.presence(table.now), 'both are here').toMatchObject({ validators: 1 })
+    expect(table.cores[0]!.presence(table.now), 'both nodes are online, but only the one with stake should be a validator').toMatchObject({ validators: 1 })
     expect(table.events[0]!.find(({ kind }) => kind === 'anchored')).toMatchObject({ validators: 1 })
   })
 })

@@ -165,7 +165,7 @@ export class Anchors {
     if (this.#anchored === key) {
       // This may be the same checkpoint, signed again with a higher nonce (see `renew`).
       const held = this.held
-      if (held === null || !equalBytes(transaction.payload, held.payload) || transaction.nonce <= held.nonce) return fail('duplicate', 'that block is anchored')
+      if (held === null || !equalBytes(transaction.payload, held.payload) || transaction.nonce <= held.nonce) return fail('duplicate', 'that block already has a checkpoint')
       this.held = transaction
       return null
     }
@@ -190,7 +190,7 @@ export class Anchors {
 
   #refuse(height: number, hash: string): Failure {
     this.desk.event({ kind: 'anchor-refused', height, hash })
-    return fail('conflicts-with-final', 'the anchored block does not descend from what is final here')
+    return fail('conflicts-with-final', 'the checkpointed block does not descend from this node’s final block')
   }
 
   /**
@@ -250,14 +250,14 @@ export class Anchors {
 
   #compose(now: number, { target, without }: AnchorOrder): Result<Transaction> {
     const { desk } = this
-    if (!isAuthority(desk.genesis, desk.publicKey)) return fail('not-authority', 'only the key that opened this network can do that')
+    if (!isAuthority(desk.genesis, desk.publicKey)) return fail('not-authority', 'only the authority of this network can sign a checkpoint')
     let head = target
     // An honest node never builds more than this many tentative blocks.
     while (head.height > desk.tree.final.height + MAX_TENTATIVE_HEIGHTS) head = desk.tree.get(head.parent)!
     const { state } = head
-    assert(state !== null, 'the head has been executed')
+    assert(state !== null, 'the block to checkpoint must have been executed')
     const own = state.agent(desk.publicKey)
-    if (own === null || head.height === 0) return fail('too-early', 'there is no block yet')
+    if (own === null || head.height === 0) return fail('too-early', 'the chain has no block to checkpoint yet')
     const since = desk.presentSince(now)
     const isHere = (key: string): boolean => desk.isPresent(key, since) && !without.has(key)
     const present = state.agents().filter(({ status, publicKey }) => status === AGENT_ACTIVE && isHere(toHex(publicKey)))

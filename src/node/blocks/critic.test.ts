@@ -41,7 +41,7 @@ const makerOf = (network: TestNetwork, { header }: BlockEntry) => network.signer
 /** Returns the evaluator's latest unpublished opinion, with its points keyed by reason name. */
 function said(critic: Critic) {
   const opinion = critic.unsaid().at(-1)
-  if (opinion === undefined) throw new Error('nothing was said')
+  if (opinion === undefined) throw new Error('the evaluator produced no opinion')
   const stated = statedIn(opinion)
   return { ...stated, points: Object.fromEntries(stated.reasons.map(({ code, points }) => [reasonName(code), points])) }
 }
@@ -134,7 +134,7 @@ describe('BlockEvaluator scoring', () => {
     // T = 0.4 · 500 + 0.6 · 1000 = 800; (800 − 550) · 650 / 1000 = 162.
     expect(said(critic).points['technical']).toBe(162)
     critic.slotsFor(put(network, makeBlock(network, first)).header)
-    expect(said(critic).points['technical'], 'what waits may be in the parent').toBe(292)
+    expect(said(critic).points['technical'], 'the pending transactions may already be in the parent').toBe(292)
   })
 
   it('penalises a block whose proposer has equivocated', () => {
@@ -152,7 +152,7 @@ describe('BlockEvaluator scoring', () => {
     const first = put(network, makeBlock(network, tree.final, { rank: 2 }))
     expect(tree.stateOf(first)).not.toBeNull()
     const second = put(network, makeBlock(network, first))
-    expect(toHex(second.header.proposer), 'who was passed over once').toBe(toHex(ranking[1]!.publicKey))
+    expect(toHex(second.header.proposer), 'the proposer should be the agent that missed its turn').toBe(toHex(ranking[1]!.publicKey))
     critic.slotsFor(second.header)
     // One turn missed and none used: 1000 · 1 / 3 = 333; (333 − 550) · 200 / 1000 = −43.
     expect(said(critic).points['record']).toBe(-43)
@@ -196,7 +196,7 @@ describe('BlockEvaluator retention', () => {
     critic.forget(1)
     expect(critic.opinions.size).toBe(1)
     critic.slotsFor(entry.header)
-    expect(critic.unsaid(), 'the judgement was dropped').toHaveLength(1)
+    expect(critic.unsaid(), 'the block should be evaluated again').toHaveLength(1)
     critic.forget(1 + KEPT_FINAL_BLOCKS)
     expect(critic.opinions.size).toBe(1)
     critic.forget(2 + KEPT_FINAL_BLOCKS)

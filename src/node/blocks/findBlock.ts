@@ -15,17 +15,17 @@ import type { Question } from '../peers/questions'
 export const badBlockId: Failure = {
   ok: false,
   code: 'bad-block-id',
-  message: 'A block is named by its height or by the 64 hex digits of its hash; of a recent one the first digits will do.'
+  message: 'Identify a block by its height or its hash of 64 hex digits. For a recent block, the first digits of the hash are enough.'
 }
 
-export const severalBlocks = (count: number): Failure => ({ ok: false, code: 'bad-block-id', message: `${count} blocks begin like that. Give more digits.` })
+export const severalBlocks = (count: number): Failure => ({ ok: false, code: 'bad-block-id', message: `${count} block hashes start with these digits. Enter more digits.` })
 
 export function unknownBlock(heightOrHash: number | string): Failure {
   const name = String(heightOrHash).slice(0, 64)
   return {
     ok: false,
     code: 'unknown-block',
-    message: `Block ${name} is not known here. It may not exist yet, or lie on another network.${typeof heightOrHash === 'string' ? ' An old block is found by its height.' : ''}`
+    message: `Block ${name} was not found. It may not exist yet, or it may belong to another network.${typeof heightOrHash === 'string' ? ' To find an old block, use its height.' : ''}`
   }
 }
 
@@ -33,7 +33,7 @@ export function unknownBlock(heightOrHash: number | string): Failure {
 export const goneBlock = (height: number): Failure => ({
   ok: false,
   code: 'unknown-block',
-  message: `Block ${height} is older than what this node keeps, and none of its peers has sent it. The archive (the room’s server) has all blocks: try again when it is linked.`
+  message: `Block ${height} is older than the blocks this node stores, and no peer has supplied it. The room’s server archives all blocks, so try again when you are connected to it.`
 })
 
 /** A block and its certificates. */

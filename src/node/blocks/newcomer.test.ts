@@ -27,7 +27,7 @@ it('reports a new agent in the vision family as ineligible in both views until i
   const look = () => ({ status: statusView(newcomer, around, table.now), mining: miningView(newcomer, table.now) })
   table.run(20_000)
   const early = look()
-  expect(newcomer.hasTurn(), 'the last resort').toBe(true)
+  expect(newcomer.hasTurn(), 'the new agent should have a last-resort turn').toBe(true)
   expect(early.status).toMatchObject({ eligible: false, reasonCode: 'no-turn' })
   expect(early.mining).toMatchObject({ eligible: false, in_pool: false, failing_checks: [] })
   table.run(60_000)

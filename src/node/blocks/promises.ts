@@ -67,7 +67,7 @@ export class OwnPromises {
   propose(parent: BlockEntry, turn: Turn, now: number): void {
     const { desk } = this
     const { state } = parent
-    assert(state !== null, 'a parent to build on has been executed')
+    assert(state !== null, 'the parent of a proposal must have been executed')
     // Claim the turn before building the block, so that its receipt exists first.
     if (!this.turns.claim(parent, turn, now)) return
     const timestamp = desk.rules.familyOf(state).timestamp(state, turn, now)

@@ -59,7 +59,7 @@ describe('ClassState', () => {
 
   it('numbers duplicate names, and shows a silent student as asleep and later as gone', () => {
     for (const n of [1, 2]) expect(desk.name(key(n), ' Anna ').ok).toBe(true)
-    expect(desk.name(key(3), '\u202e').ok, 'a name that nobody can read').toBe(false)
+    expect(desk.name(key(3), '\u202e').ok, 'an invisible name is rejected').toBe(false)
     expect(
       desk
         .board(now)
@@ -80,7 +80,7 @@ describe('ClassState', () => {
     live(10)
     const base = desk.sight.finalHeight
     expect(desk.ask({ kind: 'begin', name: 'split' }, now).ok).toBe(true)
-    expect(desk.serverRests, 'the server belongs to neither half').toBe(true)
+    expect(desk.serverRests, 'the server belongs to neither side').toBe(true)
     const wish = desk.wish(now)
     expect(wish.groups.map(group => group.length)).toEqual([3, 3])
     expect(new Set(wish.groups.flat()).size).toBe(6)
@@ -90,7 +90,7 @@ describe('ClassState', () => {
         .wish(now)
         .groups.map(group => group.length)
         .sort(),
-      'whoever comes later belongs to one of them'
+      'a late student joins one of the sides'
     ).toEqual([3, 4])
     apart(20, base)
     const { halves } = desk.board(now).experiment
@@ -119,7 +119,7 @@ describe('ClassState', () => {
   it('ends every experiment after its duration without a command from the teacher', () => {
     for (const name of ['split', 'out', 'third', 'slow', 'pause', 'lie']) {
       expect(desk.ask({ kind: 'begin', name }, now).ok, name).toBe(true)
-      expect(desk.ask({ kind: 'begin', name: 'out' }, now), 'one at a time').toMatchObject({ code: 'busy' })
+      expect(desk.ask({ kind: 'begin', name: 'out' }, now), 'only one experiment runs at a time').toMatchObject({ code: 'busy' })
       const { until } = desk.board(now).experiment
       expect(until - now).toBeLessThanOrEqual(300_000)
       desk.look(desk.sight, until - 1)
@@ -189,7 +189,7 @@ describe('ClassState', () => {
     desk.answer(key(3), id, 0)
     desk.ask({ kind: 'normal' }, now)
     desk.ask({ kind: 'reveal' }, now)
-    expect(desk.board(now).question.counts, 'what the room does is a prediction no more').toEqual([2, 1])
+    expect(desk.board(now).question.counts, 'answers are frozen once the experiment begins').toEqual([2, 1])
     desk.ask({ kind: 'clear' }, now)
     expect(desk.board(now)).toMatchObject({ question: null, outcome: null })
   })

@@ -229,11 +229,11 @@ export class ClassDesk {
         return ok(null)
       case 'rename': {
         const member = this.#members.get(wish.who)
-        return member === undefined ? fail('unknown-agent', 'nobody of that key is here') : this.name(wish.who, wish.name)
+        return member === undefined ? fail('unknown-agent', 'no student in this class has that public key') : this.name(wish.who, wish.name)
       }
       case 'remove': {
         const member = this.#members.get(wish.who)
-        if (member === undefined) return fail('unknown-agent', 'nobody of that key is here')
+        if (member === undefined) return fail('unknown-agent', 'no student in this class has that public key')
         member.isRemoved = !wish.back
         this.#wishes++
         return ok(null)
@@ -252,15 +252,15 @@ export class ClassDesk {
         this.#isOver = !wish.back
         return ok(null)
       default:
-        return fail('unknown-wish', 'the class does not know this wish')
+        return fail('unknown-wish', 'this class command is not supported')
     }
   }
 
   #askAll({ about, text, options }: Extract<TeacherWish, { kind: 'ask' }>): Result<null> {
-    if (this.#trial?.isOver === false) return fail('busy', 'an experiment goes on; end it first')
+    if (this.#trial?.isOver === false) return fail('busy', 'an experiment is still running, so end it first')
     const isFit = isText(text, MAX_QUESTION) && Array.isArray(options) && options.length > 1 && options.length <= MAX_OPTIONS
     if (!isFit || !options.every(option => isText(option, MAX_OPTION)))
-      return fail('bad-question', `a question has up to ${MAX_QUESTION} characters, and two to ${MAX_OPTIONS} answers of up to ${MAX_OPTION}`)
+      return fail('bad-question', `a question must have at most ${MAX_QUESTION} characters, and 2 to ${MAX_OPTIONS} answers of at most ${MAX_OPTION} characters each`)
     this.#question = { id: ++this.#questions, about, text: text.trim(), options: options.map(option => option.trim()), isRevealed: false }
     this.#trial = null
     for (const member of this.#members.values()) member.option = null
@@ -268,13 +268,13 @@ export class ClassDesk {
   }
 
   #begin({ name, who }: Extract<TeacherWish, { kind: 'begin' }>, now: number): Result<null> {
-    if (!Object.hasOwn(PARTS, name)) return fail('unknown-wish', 'the class does not know this experiment')
-    if (this.#trial?.isOver === false) return fail('busy', 'another experiment goes on; end it first')
+    if (!Object.hasOwn(PARTS, name)) return fail('unknown-wish', 'there is no experiment with that name')
+    if (this.#trial?.isOver === false) return fail('busy', 'another experiment is still running, so end it first')
     const here = this.#here(now)
     const chosen = here.filter(key => Array.isArray(who) && who.includes(key))
     let [hit, sides]: [Hex[], Sides | null] = [chosen, null]
     if (name === 'split') {
-      if (here.length < 2) return fail('too-few', 'two of the class have to be here')
+      if (here.length < 2) return fail('too-few', 'this experiment needs at least two students to be present')
       const left = chosen.length > 0 && chosen.length < here.length ? chosen : this.#some(here, Math.floor(here.length / 2))
       sides = { left: new Set(left), right: new Set(here.filter(key => !left.includes(key))) }
       hit = []
@@ -282,7 +282,7 @@ export class ClassDesk {
     else if (chosen.length === 0) {
       const voting = here.filter(key => this.#votes.has(key))
       const from = voting.length > 0 ? voting : here
-      if (from.length === 0) return fail('too-few', 'nobody of the class is here')
+      if (from.length === 0) return fail('too-few', 'this experiment needs at least one student to be present')
       hit = this.#some(from, name === 'third' ? Math.ceil(this.sight.agents.filter(({ votes }) => votes).length / 3) : 1)
     }
     this.#convictedBefore = this.#convicted
@@ -364,7 +364,7 @@ export class ClassDesk {
       .sort((a, b) => a.place - b.place)
       .map(({ publicKey, member, place }): Pupil => {
         const silent = now - member.seenAt
-        const name = unlike(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Somebody', taken)
+        const name = unlike(member.chosen ?? names.get(publicKey) ?? member.called ?? 'Student', taken)
         const isHit = trial?.who.has(publicKey) === true && member.follows
         const part = trial === null ? null : isHit ? PARTS[trial.name] : trial.sideOf(publicKey)
         const state = silent > GONE_MS ? 'gone' : silent > ASLEEP_MS ? 'asleep' : 'here'

@@ -140,10 +140,10 @@ export class ClassHost {
     }
     if (call.text.length > MAX_WORDS) return TOO_LONG
     const said = parse(call.text)
-    if (said === null) return refusal(400, 'malformed', 'The body has to be an object in JSON.')
+    if (said === null) return refusal(400, 'malformed', 'The request body must be a JSON object.')
     if ('teacher' in said) return this.#direct(node, said as { teacher: unknown; since?: number; do?: TeacherWish })
     const desk = this.#desk
-    if (desk === null) return refusal(409, 'no-class', 'There is no class here at the moment.')
+    if (desk === null) return refusal(409, 'no-class', 'No class is open in this room at the moment.')
     return 'text' in said ? this.#greet(desk, said as unknown as SignedWords) : this.#hear(desk, said as unknown as PupilWords)
   }
 
@@ -181,8 +181,8 @@ export class ClassHost {
     const told = typeof text === 'string' ? parse(text) : null
     const isFresh = typeof told?.['at'] === 'number' && Math.abs(told['at'] - this.init.now()) < FRESH_MS
     if (key === null || signed === null || !isFresh || !verifyZip215({ publicKey: key, message: classBytes(networkId, text), signature: signed }))
-      return refusal(403, 'bad-signature', 'These words are not those of a node of this room. Reload the page.')
-    if (!desk.enter(publicKey, this.init.now(), told['name'])) return refusal(429, 'class-full', `A class has at most ${MAX_PUPILS} members.`)
+      return refusal(403, 'bad-signature', 'The greeting has expired or is not validly signed for this room. Reload the page.')
+    if (!desk.enter(publicKey, this.init.now(), told['name'])) return refusal(429, 'class-full', `The class is full. It can have at most ${MAX_PUPILS} members.`)
     const token = this.init.token()
     for (const old of this.#tokens.keys()) if (this.#tokens.size >= 4 * MAX_PUPILS) this.#tokens.delete(old)
     this.#tokens.set(token, publicKey)
@@ -193,7 +193,7 @@ export class ClassHost {
   #hear(desk: ClassDesk, words: PupilWords): ClassReply {
     const publicKey = this.#tokens.get(words.token)
     if (publicKey === undefined || !desk.enter(publicKey, this.init.now()))
-      return refusal(403, 'unknown-pupil', 'The class does not know this page yet. It introduces itself anew.')
+      return refusal(403, 'unknown-pupil', 'The class does not recognise this page. The page will join again automatically.')
     const report = readReport(words.report)
     if (report !== null) desk.report(publicKey, report, this.init.now())
     if (typeof words.follows === 'boolean') desk.follow(publicKey, words.follows)
@@ -206,9 +206,9 @@ export class ClassHost {
   }
 
   async #direct(node: HostNode, { teacher, since = 0, do: wish }: { teacher: unknown; since?: number; do?: TeacherWish }): Promise<ClassReply> {
-    if (!this.init.isTeacher(teacher)) return refusal(403, 'not-teacher', 'This address is not the one that the server has printed for the teacher.')
+    if (!this.init.isTeacher(teacher)) return refusal(403, 'not-teacher', 'This is not the teacher’s link. Use the link that the server printed.')
     const desk = this.#teach(node)
-    if (wish !== undefined && !isObject(wish)) return refusal(400, 'malformed', 'What the class is to do has to be an object in JSON.')
+    if (wish !== undefined && !isObject(wish)) return refusal(400, 'malformed', 'The teacher’s command must be a JSON object.')
     if (wish !== undefined) {
       const why = await this.#fulfil(desk, wish)
       if (why !== null) return { status: 409, body: why }
@@ -301,7 +301,7 @@ const reply = (body: unknown): ClassReply => ({ status: 200, body })
 const refusal = (status: number, code: string, message: string): ClassReply => ({ status, body: { code, message } })
 
 /** Exported for transports that reject an oversized body before they have read all of it. */
-export const TOO_LONG = refusal(413, 'body-too-large', 'Nobody in a class says that much at once.')
+export const TOO_LONG = refusal(413, 'body-too-large', `The request is too large. A class message can have at most ${MAX_WORDS} characters.`)
 
 function sightOf(node: HostNode, address: string): ClassSight {
   const { family, finalHeight, networkId, paused, publicKey, quorum, room } = node.status()

@@ -36,5 +36,5 @@ export async function letGo(store: NodeStore, why: string, say: (text: string) =
   // help.
   await store.promised()
   await store.forgetChain()
-  say(`${why} The stored chain is let go and fetched again from peers; the key stays. If nobody else has this chain, the room cannot go on: open a new one.`)
+  say(`${why} The stored chain was discarded and will be downloaded again from peers. Your key is unaffected. If no other node has this chain, the room cannot continue and you must open a new one.`)
 }

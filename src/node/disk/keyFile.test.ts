@@ -24,19 +24,19 @@ describe('key files', () => {
   })
 
   it.each([
-    ['no JSON', 'x', /not JSON/],
-    ['too long', ' '.repeat(3000), /too long/],
-    ['another format', '{"format":"x"}', /format/],
+    ['text that is not JSON', 'x', /not JSON/],
+    ['text that is too long', ' '.repeat(3000), /too long/],
+    ['an unknown format', '{"format":"x"}', /format/],
     ['null', 'null', /format/]
   ])('rejects %s and gives the reason', (_, text, reason) => {
     expect(readKeyFile(text)).toMatchObject({ ok: false, code: 'bad-key', detail: expect.stringMatching(reason) })
   })
 
   it.each([
-    ['a short key', { secretKey: 'abcd' }, /64 hex digits/],
-    ['another key', { secretKey: '08'.repeat(32) }, /does not belong/],
-    ['no name', { name: '' }, /name/],
-    ['a changed promise', { promised: { networkId: NETWORK, height: -1, promises: 2 } }, /promised/]
+    ['a secret key that is too short', { secretKey: 'abcd' }, /64 hex digits/],
+    ['a secret key that does not match the agent id', { secretKey: '08'.repeat(32) }, /does not belong/],
+    ['an empty name', { name: '' }, /name/],
+    ['an invalid signing watermark', { promised: { networkId: NETWORK, height: -1, promises: 2 } }, /promised/]
   ])('rejects %s', (_, change, reason) => {
     const raw = { ...(JSON.parse(writeKeyFile(identity, NETWORK, { height: 1, promises: 1 })) as object), ...change }
     expect(readKeyFile(JSON.stringify(raw))).toMatchObject({ ok: false, code: 'bad-key', detail: expect.stringMatching(reason) })

@@ -44,24 +44,24 @@ export function writeKeyFile(identity: Identity, networkId: string, { height, pr
 export function readKeyFile(pasted: string): Result<KeyFile> {
   const refuse = (message: string) => fail('bad-key', message)
   const text = pastedJson(pasted)
-  if (text.length > MAX_KEY_TEXT) return refuse('This is too long to be a key file. Choose the file that was exported here.')
+  if (text.length > MAX_KEY_TEXT) return refuse('This is too long to be a key file. Choose a key file exported from Quorumble.')
   let raw: Record<string, unknown> | null
   try {
     raw = JSON.parse(text) as typeof raw
   } catch {
-    return refuse('This is no key file: it is not JSON. Paste the whole text, braces included.')
+    return refuse('This is not a key file, because it is not JSON. Paste the whole text, including the braces.')
   }
   if (typeof raw !== 'object' || raw === null || !FORMATS.some(format => format === raw.format))
-    return refuse(`This is no key file: its format should be “${FORMATS[1]}”.`)
+    return refuse(`This is not a key file: its format field must be “${FORMATS[1]}”.`)
   const secretKey = typeof raw.secretKey === 'string' ? fromHex(raw.secretKey) : null
-  if (secretKey?.length !== 32) return refuse('The secret key in this file should be 64 hex digits.')
+  if (secretKey?.length !== 32) return refuse('The secret key in this file must be 64 hex digits.')
   const name = typeof raw.name === 'string' ? checkName(raw.name) : null
-  if (!name?.ok) return refuse('The name in this file cannot be used: 1 to 32 visible bytes.')
+  if (!name?.ok) return refuse('The name in this file is invalid: it must be 1 to 32 bytes of visible characters.')
   const identity = { secretKey, name: name.value }
-  if (raw.agentId !== agentIdText(identity)) return refuse('The agent id in this file does not belong to its key; the file was changed.')
+  if (raw.agentId !== agentIdText(identity)) return refuse('The agent id in this file does not belong to its key, so the file has been modified. Export the key again.')
   if (raw.format === FORMATS[0]) return ok({ identity, promised: null })
   const promised = readPromised(raw.promised)
-  return promised === null ? refuse('What this key has promised cannot be read; the file was changed. Export the key once more.') : ok({ identity, promised })
+  return promised === null ? refuse('The signing history in this file (the “promised” field) is invalid, so the file has been modified. Export the key again.') : ok({ identity, promised })
 }
 
 function readPromised(value: unknown): KeyFile['promised'] {

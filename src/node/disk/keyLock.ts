@@ -27,9 +27,9 @@ export function sealKey({ secretKey, name }: Identity, passphrase: string, rando
 export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase: string): Result<Identity> {
   const secretKey = unseal(sealed, passphrase)
   if (!secretKey.ok)
-    return fail('wrong-passphrase', `This is not the passphrase of ${name}’s key. Look at capital letters and the keyboard’s language, and try again.`)
+    return fail('wrong-passphrase', `This is not the passphrase for ${name}’s key. Check Caps Lock and your keyboard layout, then try again.`)
   const fits = secretKey.value.length === 32 && equalBytes(publicKeyOf(secretKey.value), fromHex(publicKey)!)
-  return fits ? ok({ secretKey: secretKey.value, name }) : fail('damaged', `What the passphrase opens is not the key of ${name}. Import its key file instead.`)
+  return fits ? ok({ secretKey: secretKey.value, name }) : fail('damaged', `The decrypted key does not match the public key of ${name}. Import this agent’s key file instead.`)
 }
 
 /**
@@ -42,7 +42,7 @@ export function openSealedKey({ name, publicKey, sealed }: SealedKey, passphrase
 export async function unlockStore(store: NodeStore, passphrase: string | null): Promise<Result<Identity | null>> {
   const sealed = await store.sealedKey()
   if (sealed === null) return ok(null)
-  if (passphrase === null) return fail('needs-passphrase', `The key of ${sealed.name} is under a passphrase.`)
+  if (passphrase === null) return fail('needs-passphrase', `The key of ${sealed.name} is protected by a passphrase.`)
   const identity = openSealedKey(sealed, passphrase)
   if (identity.ok) store.unlock(sealed, identity.value)
   return identity
@@ -75,5 +75,5 @@ export async function changePassphrase(store: NodeStore, current: string | null,
 }
 
 function noKey(): never {
-  throw new Error('a store that a node runs on has a key')
+  throw new Error('The store has no key, so its passphrase cannot be changed.')
 }

@@ -115,10 +115,10 @@ export interface NodeContents {
 export async function exportNode(store: NodeStore, choice: KeyChoice, isRunning = false): Promise<Result<Uint8Array>> {
   const before = await store.promised()
   const stored = await store.load()
-  if (stored === null) return fail('empty', 'There is nothing to export yet: this node has joined no network.')
+  if (stored === null) return fail('empty', 'There is nothing to export yet: this node has not joined a network.')
   const { final, snapshot } = stored
   const promised = await store.promised()
-  if (isRunning && choice.kind !== 'none' && promised.height > final.height) return fail('unsettled', 'A block is under way.')
+  if (isRunning && choice.kind !== 'none' && promised.height > final.height) return fail('unsettled', 'A block is still being finalised. Try again in a moment.')
   // The vote records are complete only if the key signed nothing during the load and no height
   // above the final block is closed.
   const hasAllVotes = choice.kind !== 'none' && before.promises === promised.promises && (await store.closedUpTo()) <= final.height
@@ -192,11 +192,11 @@ async function keyPart(
  */
 export async function readNodeFile(bytes: Uint8Array, passphrase: string | null, verifier: AsyncVerifier, now: number): Promise<Result<NodeContents>> {
   if (bytes.length > MAX_NODE_FILE_BYTES) return fail('too-large', `The file is larger than ${MAX_NODE_FILE_BYTES / 1024 / 1024} MiB.`)
-  if (!equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return fail('not-a-node-file', 'This is no exported node, or one of another version.')
+  if (!equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return fail('not-a-node-file', 'This is not a node export, or it was written by an incompatible version.')
   const file = decode(NodeFile, bytes.slice(MAGIC.length), MAX_NODE_FILE_BYTES)
-  if (!file.ok) return fail(file.code, 'The file was cut short or changed. Export the node once more.')
+  if (!file.ok) return fail(file.code, 'The file is truncated or has been modified. Export the node again.')
   const genesis = decodeGenesis(file.value.genesis)
-  if (!genesis.ok) return fail('bad-genesis', `The network in this file cannot be read here: ${genesis.detail}`)
+  if (!genesis.ok) return fail('bad-genesis', `The genesis in this file cannot be read: ${genesis.detail}`)
   const keyBytes = openKeyPart(file.value, passphrase)
   if (!keyBytes.ok) return keyBytes
   const end = keyBytes.value.indexOf(0)
@@ -211,13 +211,13 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
   const broken = checkChain(networkIdOf(genesis.value), stored)
   if (broken !== null) return broken
   const opened = NodeCore.open({ genesis: genesis.value, signer, name: null }, stored, now)
-  if (!opened.ok) return fail('bad-chain', `The chain in this file does not hold together: ${opened.detail}`)
+  if (!opened.ok) return fail('bad-chain', `The chain in this file is inconsistent: ${opened.detail}`)
   const certificates = await checkCertificates(opened.value, stored, verifier)
   if (!certificates.ok) return certificates
   const { height, hash } = stored.final
   const isCertified = certificates.value.some(each => each.kind === 'finalise' && each.height === height && each.hash === hash)
   if (height > 0 && !isCertified && checkpoint?.hash !== hash)
-    return fail('bad-certificate', 'The last block in this file comes without the certificate that makes it final.')
+    return fail('bad-certificate', 'The last block in this file has no finalisation certificate.')
   const final = checkpoint === null ? stored.final : { height, hash, anchor: checkpoint.hex }
   return ok({
     networkId: toHex(networkIdOf(genesis.value)),
@@ -231,7 +231,7 @@ export async function readNodeFile(bytes: Uint8Array, passphrase: string | null,
 
 function openKeyPart({ keyKind, key }: NodeFile, passphrase: string | null): Result<Uint8Array> {
   if (keyKind !== KEY_SEALED) return ok(key)
-  if (passphrase === null || passphrase === '') return fail('needs-passphrase', 'The key in this file is under a passphrase. Give it to import the node.')
+  if (passphrase === null || passphrase === '') return fail('needs-passphrase', 'The key in this file is protected by a passphrase. Enter it to import the node.')
   return unseal(key, passphrase)
 }
 
@@ -268,19 +268,19 @@ function storedIn({ genesis, finalHeight, finalHash, snapshot, blocks, certifica
  * block, that each block links to the previous one, and that each matches its recorded hash.
  */
 function checkChain(networkId: Uint8Array, { final, snapshot, blocks }: Stored): Failure | null {
-  if (final.height === 0) return blocks.length === 0 && snapshot === null ? null : fail('bad-chain', 'The file names no final block.')
+  if (final.height === 0) return blocks.length === 0 && snapshot === null ? null : fail('bad-chain', 'The file contains chain data but no final block.')
   const from = snapshot?.height ?? 1
   let before: string | null = null
   for (const [i, { hash, height, bytes }] of blocks.entries()) {
     const block = decode(Block, bytes)
     if (!block.ok || block.value.header.height !== height || height !== from + i || toHex(blockHash(networkId, block.value.header)) !== hash)
-      return fail('bad-chain', `Block ${height} in this file is not what it says.`)
-    if (before !== null && toHex(block.value.header.parent) !== before) return fail('bad-chain', `Block ${height} in this file does not follow the one before.`)
+      return fail('bad-chain', `Block ${height} in this file is malformed or does not match its recorded height and hash.`)
+    if (before !== null && toHex(block.value.header.parent) !== before) return fail('bad-chain', `Block ${height} in this file does not link to the previous block.`)
     before = hash
   }
   const first = blocks[0]
   const begins = snapshot === null || first?.hash === snapshot.hash
-  return begins && before === final.hash && blocks.length === final.height - from + 1 ? null : fail('bad-chain', 'The chain in this file is not whole.')
+  return begins && before === final.hash && blocks.length === final.height - from + 1 ? null : fail('bad-chain', 'The chain in this file is incomplete.')
 }
 
 /**
@@ -335,13 +335,13 @@ async function checkCertificates(core: NodeCore, chain: Stored, verifier: AsyncV
     const certificate = decode(Certificate, stored.bytes)
     const kind = stored.kind === 'finalise' ? VOTE_FINALISE : VOTE_NOTARISE
     if (!certificate.ok || certificate.value.kind !== kind || certificate.value.height !== stored.height || toHex(certificate.value.hash) !== stored.hash)
-      return fail('bad-certificate', `A certificate of height ${stored.height} in this file is not what it says.`)
+      return fail('bad-certificate', `A certificate at height ${stored.height} in this file is malformed or does not match its record.`)
     const set = anchored.findLast(({ above, upTo }) => above < stored.height && stored.height <= upTo)?.set ?? setOf(core, stored.height)
     if (set === null) continue
     const bad = inspectCertificate(certificate.value) ?? checkCertificate(certificate.value, set)
-    if (bad !== null) return fail('bad-certificate', `A certificate of height ${stored.height} in this file does not count: ${bad.code}.`)
+    if (bad !== null) return fail('bad-certificate', `A certificate at height ${stored.height} in this file is invalid: ${bad.code}.`)
     const verdicts = await verifier.verifyAll(certificateChecks(core.networkId, certificate.value))
-    if (!verdicts.every(Boolean)) return fail('bad-certificate', `A signature in a certificate of height ${stored.height} does not hold.`)
+    if (!verdicts.every(Boolean)) return fail('bad-certificate', `A certificate at height ${stored.height} in this file has an invalid signature.`)
     held.push(stored)
   }
   return ok(held)

@@ -29,11 +29,11 @@ describe('StateAuditor', () => {
       own.step(room.tip)
       slices++
     }
-    expect(slices, 'not at once').toBeGreaterThan(1)
+    expect(slices, 'the audit takes several slices').toBeGreaterThan(1)
     expect(own.view()).toEqual({ checkedHeight: 0, checks: 1, mismatch: null })
     room.mine()
     own.step(room.tip)
-    expect(own.view().checks, 'not at every block').toBe(1)
+    expect(own.view().checks, 'the next block does not start another audit').toBe(1)
     expect(alarms).toEqual([])
   })
 

@@ -51,7 +51,7 @@ export class StateAuditor {
     this.#view = { checkedHeight: height, checks: this.#view.checks + 1, mismatch }
     if (computed !== expected)
       this.alarm(
-        `The state after block ${height} does not have the root that its header names (${computed.slice(0, 8)} instead of ${expected.slice(0, 8)}). Reload to fetch it anew.`
+        `The state after block ${height} does not match the root in its header (computed ${computed.slice(0, 8)}, expected ${expected.slice(0, 8)}). Reload to restore the state.`
       )
   }
 }

@@ -57,7 +57,7 @@ describe('StoreWriter', () => {
     expect(stored?.snapshot?.height).toBe(20)
     expect((await store.usage()).lowestBlock).toBeGreaterThan(4)
     expect(keeper.sound).toBe(true)
-    expect(said[0]).toMatch(/full: \d+ blocks older than the newest snapshot were let go/)
+    expect(said[0]).toMatch(/full: \d+ blocks older than the newest snapshot were deleted/)
   })
 
   it('retries one write at a time, however many blocks arrive while the store is failing', async () => {
@@ -81,7 +81,7 @@ describe('StoreWriter', () => {
     }
     refuses = false
     await keeper.end()
-    expect((await store.load())?.final.height, 'the end is one more chance').toBe(5)
+    expect((await store.load())?.final.height, 'stopping makes a last write attempt').toBe(5)
   })
 
   /** Sets up a store whose next calls to the named method fail with these error codes, in order. */
@@ -114,7 +114,7 @@ describe('StoreWriter', () => {
     keeper.commit(commit(1))
     await vi.waitFor(() => expect(keeper.sound).toBe(false))
     const cast = keeper.castVote(row('finalise', 2), [])
-    await vi.waitFor(() => expect(timers, 'asked again at once, in vain').toHaveLength(2))
+    await vi.waitFor(() => expect(timers, 'the immediate retry also failed').toHaveLength(2))
     expect((await store.load())?.votes).toEqual([])
     for (const timer of timers.splice(0)) timer()
     expect(await cast).toEqual({ ok: true })
@@ -170,7 +170,7 @@ describe('StoreWriter', () => {
     expect(keeper.sound).toBe(false)
     await vi.waitFor(() =>
       expect(keeper.view(CACHE).troubles).toMatchObject([
-        { what: 'The disk refuses writes', effect: expect.stringContaining('No room.'), remedy: expect.stringContaining('prune') }
+        { what: 'Storage writes are failing', effect: expect.stringContaining('No room.'), remedy: expect.stringContaining('prune') }
       ])
     )
     refusing.on = false
@@ -180,7 +180,7 @@ describe('StoreWriter', () => {
     expect((await store.load())?.final.height).toBe(2)
     expect(keeper.sound).toBe(true)
     expect(keeper.view(CACHE).troubles).toEqual([])
-    expect(said).toEqual([expect.stringContaining('abstains'), expect.stringContaining('takes writes again')])
+    expect(said).toEqual([expect.stringContaining('abstains'), expect.stringContaining('accepting writes again')])
   })
 
   it('prunes below the snapshot to stay within its budget, unless the node is an archive', async () => {

@@ -243,7 +243,7 @@ export class StoreKeeper {
     } catch (error) {
       if (!(error instanceof StoreError) || error.code !== 'full') throw error
       const went = await this.prune()
-      if (went > 0) this.teller.say('warning', `The disk is full: ${went} blocks older than the newest snapshot were let go.`)
+      if (went > 0) this.teller.say('warning', `The disk is full: ${went} blocks older than the newest snapshot were deleted.`)
       return await work()
     }
   }
@@ -269,7 +269,7 @@ export class StoreKeeper {
   }
 
   #recovered(): void {
-    if (this.#trouble !== null) this.teller.say('sync', 'Storage takes writes again; this node votes.')
+    if (this.#trouble !== null) this.teller.say('sync', 'Storage is accepting writes again, so this node has resumed voting.')
     this.#trouble = null
   }
 
@@ -287,7 +287,7 @@ export class StoreKeeper {
     this.#tellFindings()
     if (this.#overBudget() && this.#usage.lowestBlock > this.#prunedTo) {
       this.#prunedTo = this.#usage.lowestBlock
-      this.teller.log(`over the budget: blocks below the newest snapshot go, the lowest is ${this.#usage.lowestBlock}`)
+      this.teller.log(`over the storage budget: pruning blocks below the newest snapshot (the lowest stored block is ${this.#usage.lowestBlock})`)
     }
   }
 

@@ -7,6 +7,6 @@ import type { Identity, NodeStore } from '../ports'
  */
 export function storedIdentity(store: NodeStore): Promise<Identity> {
   return store.identity(() => {
-    throw new StoreError('damaged', 'The key of this agent is gone from the disk.')
+    throw new StoreError('damaged', 'This agent’s key is missing from storage.')
   })
 }

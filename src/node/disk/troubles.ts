@@ -7,13 +7,13 @@ export function findingText(finding: StoreFinding): Missing {
   switch (finding.code) {
     case 'older-than-mark':
       return {
-        what: 'An older database',
-        effect: `This key has promised more than its database knows of: it was restored, wiped, or the key came from elsewhere. So that nothing is signed twice, this node abstains up to height ${finding.closedUpTo}.`,
-        remedy: 'Nothing to do: above that height it votes again.'
+        what: 'Outdated database',
+        effect: `This key has signed votes that its database has no record of, because the database was restored or erased, or the key was imported. To avoid signing twice, this node abstains up to height ${finding.closedUpTo}.`,
+        remedy: 'You need not do anything. The node votes again above that height.'
       }
     case 'no-mark':
       return {
-        what: 'Second copy of promises',
+        what: 'Backup record of votes',
         effect:
           'This browser offers no private file for a second record of this node’s votes. If its data were restored from an old copy, the node could vote twice.',
         remedy:
@@ -23,30 +23,30 @@ export function findingText(finding: StoreFinding): Missing {
       return {
         what: 'This key is in use twice',
         effect:
-          'Another tab or server here votes with this key, from a database of its own. Of each height one of the two is silent, so that nothing is signed twice.',
+          'Another tab or server on this device votes with this key from a separate database. To avoid signing twice, only one of the two votes at each height.',
         remedy: 'Stop one of them, or use another key here.'
       }
     case 'database-lost':
       return {
         what: 'Database lost',
-        effect: `The browser has thrown away the database of agent ${finding.agentId.slice(0, 12)}…, its key included. This tab is a new agent; the chain comes back from peers.`,
-        remedy: 'If you have saved that key, use it again on this screen. Ask the browser to keep this site’s data.'
+        effect: `The browser has deleted the database of agent ${finding.agentId.slice(0, 12)}…, including its key. This tab is now a new agent and downloads the chain from peers.`,
+        remedy: 'If you saved that key, import it on this screen. Ask the browser to keep this site’s data.'
       }
   }
 }
 
 const REMEDIES: Record<StoreError['code'], string> = {
-  full: 'Free some disk space, prune, or erase other agents of this site.',
+  full: 'Free some disk space, prune old blocks, or erase other agents on this site.',
   denied: 'Allow this site to store data.',
-  damaged: 'Export the key, then erase this agent: the chain comes back from peers.',
+  damaged: 'Export the key, then erase this agent. The chain will be downloaded again from peers.',
   closed: 'Reload the page.',
-  locked: 'Reload the page and give the passphrase.',
+  locked: 'Reload the page and enter the passphrase.',
   unavailable: 'Reload the page; if that does not help, export the key and erase this agent.'
 }
 
 /** Describes the error from the last failed write. */
 export const troubleText = ({ code, message }: StoreError): Missing => ({
-  what: 'The disk refuses writes',
+  what: 'Storage writes are failing',
   effect: `${message} This node abstains from voting until a write succeeds.`,
   remedy: REMEDIES[code]
 })

@@ -9,7 +9,7 @@ import { createNodeFast } from '../../platform/crypto/nodeFast'
 import type { LightEvent } from './messages'
 import { LightSeat } from '../testing/lightSeat'
 import type { Tamper } from '../testing/lightSeat'
-import { NodeTable } from '../testing/table'
+import { NodeTable } from '../testing/cluster'
 import { transferOf } from '../wishes/payloads'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
@@ -19,92 +19,92 @@ const to = signerAt(2).publicKey
 /**
  * Returns a light node that has finished registering and leaving, with no outcomes left to report.
  */
-function member(tamper?: Tamper): { table: NodeTable; seat: LightSeat } {
-  const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
-  table.run(4000)
-  const seat = new LightSeat(table, LIGHT, [0, 1, 2], {}, tamper)
-  seat.run(14_000)
-  expect(seat.core.own?.record?.nonce).toBe(2)
-  return { table, seat }
+function member(tamper?: Tamper): { cluster: NodeTable; light: LightSeat } {
+  const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  cluster.run(4000)
+  const light = new LightSeat(cluster, LIGHT, [0, 1, 2], {}, tamper)
+  light.run(14_000)
+  expect(light.core.own?.record?.nonce).toBe(2)
+  return { cluster, light }
 }
 
 /** Submits a transfer and returns its id. */
-function send(seat: LightSeat, amount: bigint): string {
-  seat.done.length = 0
-  seat.give({ type: 'submit', id: 1, intent: transferOf(to, amount) })
-  const { result } = seat.done[0]!
-  if (!result.ok || !('id' in result.value)) throw new Error('the transfer is taken')
+function send(light: LightSeat, amount: bigint): string {
+  light.done.length = 0
+  light.give({ type: 'submit', id: 1, intent: transferOf(to, amount) })
+  const { result } = light.done[0]!
+  if (!result.ok || !('id' in result.value)) throw new Error('expected the transfer to be accepted')
   return result.value.id
 }
 
-const told = (seat: LightSeat, id: string): LightEvent['kind'][] => seat.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
+const told = (light: LightSeat, id: string): LightEvent['kind'][] => light.events.flatMap(event => ('id' in event && event.id === id ? [event.kind] : []))
 
 describe('a light node\'s transaction whose nonce has been used', () => {
   it('is reported as included if it is in a block, and as replaced if a competing transaction is', () => {
-    const { table, seat } = member()
+    const { cluster, light } = member()
     // Models the same key in a second tab, or in this tab before a reload. Neither node knows about
     // the other's transaction.
-    const other = new LightSeat(table, LIGHT, [1, 2, 3], { steps: seat.kept })
+    const other = new LightSeat(cluster, LIGHT, [1, 2, 3], { steps: light.kept })
     other.run(3000)
-    const [first, second] = [send(seat, 5n), send(other, 7n)]
+    const [first, second] = [send(light, 5n), send(other, 7n)]
     expect(first).not.toBe(second)
     for (let i = 0; i < 20; i++) {
-      seat.run(500)
+      light.run(500)
       other.run(500)
     }
-    expect(seat.core.own!.record!.nonce).toBe(3)
-    expect([told(seat, first), told(other, second)].sort()).toEqual([['included'], ['replaced']])
-    const balance = table.cores[0]!.tree.final.state!.agent(signerAt(LIGHT).publicKey)!.balance
-    expect(balance).toBe(100_000n - (told(seat, first)[0] === 'included' ? 5n : 7n))
+    expect(light.core.own!.record!.nonce).toBe(3)
+    expect([told(light, first), told(other, second)].sort()).toEqual([['included'], ['replaced']])
+    const balance = cluster.cores[0]!.tree.final.state!.agent(signerAt(LIGHT).publicKey)!.balance
+    expect(balance).toBe(100_000n - (told(light, first)[0] === 'included' ? 5n : 7n))
   })
 
   it('is reported as unclear when no peer serves the blocks', () => {
     const nothing = encodeMessage('rangeReply', { blocks: [], certificate: [] })
-    const { seat } = member((_peer, name, bytes) => (name === 'rangeRequest' ? nothing : bytes))
-    const id = send(seat, 5n)
-    seat.run(30_000)
-    expect(seat.core.own!.record!.nonce).toBe(3)
-    expect(told(seat, id)).toEqual(['unclear'])
-    expect(seat.penalised).toEqual([])
+    const { light } = member((_peer, name, bytes) => (name === 'rangeRequest' ? nothing : bytes))
+    const id = send(light, 5n)
+    light.run(30_000)
+    expect(light.core.own!.record!.nonce).toBe(3)
+    expect(told(light, id)).toEqual(['unclear'])
+    expect(light.penalised).toEqual([])
   })
 
   it.each<[string, (blocks: Block[]) => Block[]]>([
-    ['empties the blocks', blocks => blocks.map(block => ({ ...block, transactions: [] }))],
-    ['leaves the newest out', blocks => blocks.slice(0, -1)]
+    ['strips the transactions from the blocks', blocks => blocks.map(block => ({ ...block, transactions: [] }))],
+    ['omits the newest block', blocks => blocks.slice(0, -1)]
   ])('is still reported as included when one peer %s', (_name, change) => {
-    const { table, seat } = member((peer, name, bytes) => {
+    const { cluster, light } = member((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
       return encodeMessage('rangeReply', { ...message.value.value, blocks: change(message.value.value.blocks) })
     })
     for (let i = 0; i < 4; i++) {
-      const id = send(seat, 1n)
-      seat.run(12_000)
-      expect(told(seat, id)).toEqual(['included'])
+      const id = send(light, 1n)
+      light.run(12_000)
+      expect(told(light, id)).toEqual(['included'])
     }
-    expect(table.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(6)
+    expect(cluster.cores[0]!.agent(signerAt(LIGHT).publicKey)!.nonce).toBe(6)
   })
 })
 
 describe('a light node\'s transfer that exceeds the balance', () => {
   it('is rejected locally, counting pending transfers, so that it cannot block later nonces', () => {
-    const { seat } = member()
-    send(seat, 60_000n)
-    seat.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
-    expect(seat.done.at(-1)).toMatchObject({ id: 2, result: { ok: false, code: 'insufficient-balance' } })
-    send(seat, 40_000n)
-    seat.run(12_000)
-    expect(seat.core.own!.record).toMatchObject({ balance: 0n, nonce: 4 })
+    const { light } = member()
+    send(light, 60_000n)
+    light.give({ type: 'submit', id: 2, intent: transferOf(to, 60_000n) })
+    expect(light.done.at(-1)).toMatchObject({ id: 2, result: { ok: false, code: 'insufficient-balance' } })
+    send(light, 40_000n)
+    light.run(12_000)
+    expect(light.core.own!.record).toMatchObject({ balance: 0n, nonce: 4 })
   })
 })
 
 describe('a lookup without any peers', () => {
   it('fails with no-peer after a timeout', () => {
-    const table = new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1 } })
-    const seat = new LightSeat(table, LIGHT, [])
-    seat.give({ type: 'lookUp', id: 1, subject: 'head' })
-    expect(seat.done).toEqual([])
-    seat.run(20_000)
-    expect(seat.done).toMatchObject([{ id: 1, result: { ok: false, code: 'no-peer' } }])
+    const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 1, parameters: { minCommittee: 1 } })
+    const light = new LightSeat(cluster, LIGHT, [])
+    light.give({ type: 'lookUp', id: 1, subject: 'head' })
+    expect(light.done).toEqual([])
+    light.run(20_000)
+    expect(light.done).toMatchObject([{ id: 1, result: { ok: false, code: 'no-peer' } }])
   })
 })

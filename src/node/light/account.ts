@@ -39,7 +39,7 @@ const RESUBMIT_INTERVALS = 2
  */
 const MAX_ASKED = 5
 
-const NOT_LIGHT = fail('light', 'a light node makes no blocks and does not vote')
+const NOT_LIGHT = fail('light', 'a light node cannot propose blocks or vote')
 /** The transaction kinds that are useful to a node that neither proposes nor votes. */
 const SENT: ReadonlySet<number> = new Set([TX_TRANSFER, TX_MEME, TX_REACT, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK, TX_SOCIAL, TX_CUSTOM])
 /**
@@ -154,7 +154,7 @@ export class Account {
     }
   }
 
-  // ------------------------------------------------------------------------------------- new ones
+  // ----------------------------------------------------------------------------- new transactions
 
   submit(intent: Intent, now: number): Result<{ id: string }> {
     const record = this.known?.record ?? null

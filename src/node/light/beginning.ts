@@ -58,15 +58,15 @@ export async function beginning(
   const { height, hash: text } = named as { height: unknown; hash: unknown }
   const hash = typeof text === 'string' ? fromHex(text) : null
   if (hash?.length !== 32 || typeof height !== 'number' || !Number.isSafeInteger(height) || height < 1)
-    return { ok: false, code: 'checkpoint-damaged', message: 'The link’s checkpoint is no height with the 64 hex digits of a block. Ask for the link again.' }
+    return { ok: false, code: 'checkpoint-damaged', message: 'The link’s checkpoint is damaged: it needs a block height and a hash of 64 hex digits. Ask for the link again.' }
   const held = await heldAgainst(store, fromHex(networkId)!, { height, hash })
   if (held.what === 'contradicts')
     return {
       ok: false,
       code: 'checkpoint-contradicts',
-      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this tab holds ${held.hash.slice(0, 16)}… there: one of the two is of another chain. This tab’s chain was left as it is. Ask for a new link, or try again to go on with the chain that is here.`
+      message: `The link names block ${toHex(hash).slice(0, 16)}… at #${height}, but this tab has ${held.hash.slice(0, 16)}… at that height, so they are on different chains. This tab’s chain was not changed. Ask for a new link, or try again to continue with this tab’s chain.`
     }
   if (held.what === 'begun' || held.what === 'nothing') return { ok: true, value: { height, hash } }
-  tell('This tab holds a chain of its own and goes on from it; the link’s checkpoint is not needed.')
+  tell('This tab already has a chain and continues from it, so the link’s checkpoint is not needed.')
   return { ok: true, value: undefined }
 }

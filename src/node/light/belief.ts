@@ -28,8 +28,8 @@ export const LINK_FAILURES: ReadonlySet<string> = new Set(['different-set', 'not
 /** Error codes from a peer that has no final block above the requested height. */
 const NOT_AHEAD: ReadonlySet<string> = new Set(['not-yet', 'nothing-final'])
 
-const BUSY = fail('busy', 'too many requests are under way')
-const OTHER_HISTORY = fail('other-history', 'the peer has finalised other blocks than this node')
+const BUSY = fail('busy', 'too many requests are in flight')
+const OTHER_HISTORY = fail('other-history', 'the peer has finalised different blocks from this node')
 
 type Then = (failure: Failure | null) => void
 
@@ -223,7 +223,7 @@ export class Belief {
       case 'conflicting':
         return this.#isEquivocation(inspected.value) ? this.accept(header) : this.noteConflict(from)
       case 'unknown':
-        return fail(header.header.height > this.trail.head.height ? 'ancestry-unknown' : 'not-later', 'not known to be on the trusted chain')
+        return fail(header.header.height > this.trail.head.height ? 'ancestry-unknown' : 'not-later', 'the block is not known to be on the trusted chain')
     }
   }
 
@@ -232,7 +232,7 @@ export class Belief {
    * caller is responsible for the header's ancestry.
    */
   accept(header: StateHeader): Failure | null {
-    if (this.fork !== null) return fail('fork', 'nothing is believed any more')
+    if (this.fork !== null) return fail('fork', 'this node has seen a fork and accepts no more headers')
     const taken = this.trail.take(header)
     if (!taken.ok) {
       if (taken.code === 'fork') this.#noteFork(header)
@@ -290,7 +290,7 @@ export class Belief {
    */
   #withoutAncestry(peer: PeerId, base: TrustedState, code: string, then: Then): void {
     if (NOT_AHEAD.has(code)) return then(this.#noteCurrent())
-    if (code !== 'too-old' || this.trail.head !== base) return then(fail('no-proof', 'a peer has no proof'))
+    if (code !== 'too-old' || this.trail.head !== base) return then(fail('no-proof', 'the peer has no proof'))
     if (this.isParted || this.desk.peers.conflictsWith(peer)) return then(OTHER_HISTORY)
     const { authority } = this.desk
     const walk = (): void =>
@@ -338,7 +338,7 @@ export class Belief {
   #noteFork(other: StateHeader): void {
     const { height } = other.header
     const known = this.trail.headers.find(({ header }) => header.height === height)
-    assert(known !== undefined, 'a contradiction has two sides')
+    assert(known !== undefined, 'a fork requires a trusted header at the same height')
     this.fork = { known, other }
     const hash = ({ header }: StateHeader): Uint8Array => blockHash(this.desk.network.networkId, header)
     this.desk.event({ kind: 'fork', height, known: hash(known), other: hash(other) })

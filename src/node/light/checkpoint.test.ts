@@ -69,14 +69,14 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
     expect(seat.core.belief.begun).toBe(false)
     expect(seat.core.head.height).toBe(0)
     seat.run(8000)
-    expect(seat.core.belief).toMatchObject({ begun: true, trouble: null, checkpoint })
+    expect(seat.core.belief).toMatchObject({ isBootstrapped: true, checkpointError: null, checkpoint })
     expect(seat.core.head.height).toBeGreaterThanOrEqual(table.cores[0]!.tree.final.height - 2)
     expect(seat.core.belief.trail.states[0]!.height).toBe(checkpoint.height)
     expect(seat.core.own).not.toBeNull()
     seat.give({ type: 'lookUp', id: 1, subject: `agent/${toHex(signerAt(3).publicKey)}` })
     seat.run(3000)
     const found = seat.done.find(({ id }) => id === 1)?.result
-    if (found?.ok !== true || !('proof' in found.value)) throw new Error('the agent is found')
+    if (found?.ok !== true || !('proof' in found.value)) throw new Error('expected the lookup to find the agent')
     const file = proofFile(table.network.genesis, checkpoint, found.value.steps, found.value.proof)
     expect(file.chain[0]!.hash).toBe(toHex(checkpoint.hash))
     expect(checkProof(file, verifier)).toMatchObject({ ok: true, checkpoint: { height: checkpoint.height } })
@@ -100,7 +100,7 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
     const height = checkpoint.height - 3
     const seat = new LightSeat(table, LIGHT, [0, 1], { checkpoint: { height, hash: new Uint8Array(32).fill(7) } })
     seat.run(8000)
-    expect(seat.core.belief).toMatchObject({ begun: false, trouble: 'checkpoint-unproved' })
+    expect(seat.core.belief).toMatchObject({ isBootstrapped: false, checkpointError: 'checkpoint-unproved' })
     expect(seat.core.head.height).toBe(0)
     expect(seat.core.own).toBeNull()
     expect(seat.penalised).toEqual([])
@@ -109,17 +109,17 @@ describe('a trusted checkpoint in the room link (PROTOCOL “Light client”)', 
       name === 'stateHeaderRequest' && !knows ? Uint8Array.of(72, 4, 0, 0, 0) : bytes
     )
     late.run(5000)
-    expect(late.core.belief).toMatchObject({ begun: false, trouble: 'checkpoint-unproved' })
+    expect(late.core.belief).toMatchObject({ isBootstrapped: false, checkpointError: 'checkpoint-unproved' })
     knows = true
     late.run(5000)
-    expect(late.core.belief).toMatchObject({ begun: true, trouble: null })
+    expect(late.core.belief).toMatchObject({ isBootstrapped: true, checkpointError: null })
     expect(late.core.head.height).toBeGreaterThan(checkpoint.height)
   })
 
   it('is reported as belonging to another chain when the room has a different block at its height', () => {
     const seat = new LightSeat(table, LIGHT, [0, 1], { checkpoint: { height: checkpoint.height, hash: new Uint8Array(32).fill(7) } })
     seat.run(5000)
-    expect(seat.core.belief).toMatchObject({ begun: false, trouble: 'checkpoint-other-chain' })
+    expect(seat.core.belief).toMatchObject({ isBootstrapped: false, checkpointError: 'checkpoint-other-chain' })
     expect(seat.core.head.height).toBe(0)
   })
 

@@ -57,7 +57,7 @@ describe('proofs of old blocks', () => {
   let old: { hash: string; height: number; transaction: Transaction }
   let shelf: Shelf
   const core = () => table.cores[0]!
-  const desk = (blocks = shelf, others = NOBODY) => new ProofDesk(core(), blocks, others)
+  const queries = (blocks = shelf, others = NOBODY) => new ProofDesk(core(), blocks, others)
 
   beforeAll(() => {
     table = new NodeTable({ verify: check => verifier.verify(check), founders: 2, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
@@ -84,7 +84,7 @@ describe('proofs of old blocks', () => {
 
   it('are built from the store despite sibling blocks, with one read of each era', async () => {
     expect(old.height).toBeLessThan(core().tree.final.height - RECENT_HASHES)
-    const service = desk()
+    const service = queries()
     const before = shelf.reads
     for (const height of [0, 1, 7, old.height]) {
       const proof = await service.proofOf(`block/${height}`)
@@ -102,9 +102,9 @@ describe('proofs of old blocks', () => {
 
   it('cover transactions too, when a peer requests them', async () => {
     const text = `transaction/${old.hash}/0`
-    const message = decodeMessage(await desk().answer(new TextEncoder().encode(text)), ['proofReply'])
+    const message = decodeMessage(await queries().answer(new TextEncoder().encode(text)), ['proofReply'])
     const subject = parseSubject(text)
-    if (!message.ok || !subject.ok) throw new Error('an answer')
+    if (!message.ok || !subject.ok) throw new Error('expected a valid reply and subject')
     const [proof] = message.value.value.proof
     const opened = openProof(lightNetwork(core().genesis), subject.value, proof!)
     expect(opened).toMatchObject({ ok: true })
@@ -113,17 +113,17 @@ describe('proofs of old blocks', () => {
 
   it('fail for a block that was never finalised, and report pruned or future blocks by error code', async () => {
     const sibling = stored.find(({ height }, i) => height === 10 && stored[i + 1]!.height === 10)!
-    expect(await desk().proofOf(`transaction/${sibling.hash}/0`)).toMatchObject({ ok: false })
+    expect(await queries().proofOf(`transaction/${sibling.hash}/0`)).toMatchObject({ ok: false })
     const pruned = new Shelf(stored.filter(({ height }) => height > 20))
-    expect(await desk(pruned).proofOf('block/3')).toMatchObject({ code: 'too-old' })
-    expect(await desk(pruned).proofOf(`transaction/${old.hash}/0`)).toMatchObject({ code: 'unknown-block' })
+    expect(await queries(pruned).proofOf('block/3')).toMatchObject({ code: 'too-old' })
+    expect(await queries(pruned).proofOf(`transaction/${old.hash}/0`)).toMatchObject({ code: 'unknown-block' })
     expect(await new Eras(core().genesis, pruned).records(0, new Uint8Array(32))).toBeNull()
-    expect(await desk().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
+    expect(await queries().proofOf(`block/${core().tree.final.height + 9}`)).toMatchObject({ code: 'not-yet' })
   })
 
   it('share one read of the era between concurrent requests, and reject requests beyond the queue limit', async () => {
     const counted = new Shelf(stored)
-    const service = desk(counted)
+    const service = queries(counted)
     const answers = await Promise.all(Array.from({ length: 40 }, (_, i) => service.proofOf(`block/${i % 8}`)))
     const done = answers.filter(answer => answer.ok).length
     expect(done).toBeGreaterThanOrEqual(16)
@@ -140,7 +140,7 @@ describe('proofs of old blocks', () => {
 
   it('are fetched from peers after pruning, and accepted only if they link to the node\'s own final chain', async () => {
     const pruned = new Shelf([])
-    const honest = await desk().answer(new TextEncoder().encode('block/3'))
+    const honest = await queries().answer(new TextEncoder().encode('block/3'))
     const asked: string[] = []
     const others = (answers: Record<string, Uint8Array | null>): Others => ({
       peers: () => Object.keys(answers),
@@ -152,17 +152,17 @@ describe('proofs of old blocks', () => {
       }
     })
     const none = encodeMessage('proofReply', { proof: [], code: new Uint8Array(0) })
-    const found = await desk(pruned, others({ silent: null, pruned: none, archive: honest })).findProof('block/3')
+    const found = await queries(pruned, others({ silent: null, pruned: none, archive: honest })).findProof('block/3')
     expect(found).toMatchObject({ ok: true })
     expect(asked).toEqual(['silent', 'pruned', 'archive'])
     // One peer proves a different block, and the other uses a header that is not on this chain.
-    const another = await desk().answer(new TextEncoder().encode('block/4'))
+    const another = await queries().answer(new TextEncoder().encode('block/4'))
     const read = decodeMessage(honest, ['proofReply'])
     if (!read.ok) throw new Error(read.code)
     const [proof] = read.value.value.proof
     const forged = { ...proof!, header: { ...proof!.header, header: { ...proof!.header.header, stateRoot: new Uint8Array(32) } } }
-    const lie = encodeMessage('proofReply', { proof: [forged], code: new Uint8Array(0) })
-    expect(await desk(pruned, others({ another, lie })).findProof('block/3')).toMatchObject({ code: 'too-old' })
+    const forgedReply = encodeMessage('proofReply', { proof: [forged], code: new Uint8Array(0) })
+    expect(await queries(pruned, others({ another, forgedReply })).findProof('block/3')).toMatchObject({ code: 'too-old' })
   })
 
   describe('a newly joined node without old blocks', () => {
@@ -173,7 +173,7 @@ describe('proofs of old blocks', () => {
      */
     const newcomer = (peer: 'archive' | 'empty' | 'liar') => {
       const asked: string[] = []
-      const desk = new BlockDesk(core(), new MemoryStore(), async question => {
+      const queries = new BlockDesk(core(), new MemoryStore(), async question => {
         asked.push(question!.name)
         if (peer === 'empty') return null
         const request = decodeMessage(question!.request, ['proofRequest', 'rangeRequest'])
@@ -187,36 +187,36 @@ describe('proofs of old blocks', () => {
         const read = decodeMessage(answer, ['proofReply', 'rangeReply'])
         return read.ok ? question!.use(read.value) : null
       })
-      return { desk, asked }
+      return { queries, asked }
     }
 
     it('fetches an old block by height, and then its parent', async () => {
-      const { desk, asked } = newcomer('archive')
+      const { queries, asked } = newcomer('archive')
       expect(core().tree.at(old.height)).toHaveLength(0)
-      const found = await desk.block(old.height)
+      const found = await queries.block(old.height)
       expect(found).toMatchObject({ ok: true, value: { height: old.height, hash: old.hash, status: 'final' } })
       expect(asked).toEqual(['proofRequest', 'rangeRequest'])
       // The UI repeats the query at every new head, which must not cause new requests.
-      await desk.block(old.height)
+      await queries.block(old.height)
       expect(asked).toHaveLength(2)
-      expect(found.ok && (await desk.block(found.value.parent))).toMatchObject({ ok: true, value: { height: old.height - 1 } })
+      expect(found.ok && (await queries.block(found.value.parent))).toMatchObject({ ok: true, value: { height: old.height - 1 } })
     })
 
     it('reports state-gone when asked for an old block\'s witness', () => {
-      expect(newcomer('archive').desk.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
+      expect(newcomer('archive').queries.witness(old.height)).toMatchObject({ ok: false, code: 'state-gone' })
     })
 
     it('fetches a block without a proof if the state still records its hash', async () => {
-      const { desk, asked } = newcomer('archive')
+      const { queries, asked } = newcomer('archive')
       const height = core().tree.final.height - 100
-      expect(await desk.block(height)).toMatchObject({ ok: true, value: { height } })
+      expect(await queries.block(height)).toMatchObject({ ok: true, value: { height } })
       expect(asked).toEqual(['rangeRequest'])
     })
 
     it('rejects a wrong block from a peer, and refers the user to the archive', async () => {
       for (const peer of ['empty', 'liar'] as const)
-        expect(await newcomer(peer).desk.block(old.height)).toMatchObject({ ok: false, code: 'unknown-block', message: expect.stringContaining('The archive') })
-      expect(await newcomer('archive').desk.block(core().tree.final.height + 99)).toMatchObject({
+        expect(await newcomer(peer).queries.block(old.height)).toMatchObject({ ok: false, code: 'unknown-block', message: expect.stringContaining('The archive') })
+      expect(await newcomer('archive').queries.block(core().tree.final.height + 99)).toMatchObject({
         ok: false,
         message: expect.stringContaining('may not exist yet')
       })

@@ -12,8 +12,8 @@ const CHANGES = 10
 
 describe('the stored header chain', () => {
   it.each([
-    ['at each header', () => true],
-    ['after the first header and the last', (i: number) => i === 0 || i === CHANGES]
+    ['after every header', () => true],
+    ['only after the first and last headers', (i: number) => i === 0 || i === CHANGES]
   ])('restores the newest head across ten validator set changes when written %s', async (_, isWritten) => {
     const chain = createLightChain({ founders: 30, blocks: 1001, changes: CHANGES, replaced: 3 })
     const store = new MemoryStore()

@@ -68,7 +68,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
     expect(results.get(2)).toMatchObject({ ok: false, code: 'unknown-agent' })
     expect(results.get(3)).toMatchObject({ ok: false, code: 'bad-subject' })
     const found = results.get(1)
-    if (found?.ok !== true || !('proof' in found.value)) throw new Error('the agent is found')
+    if (found?.ok !== true || !('proof' in found.value)) throw new Error('expected the lookup to find the agent')
     const core = table.cores[0]!
     const at = core.tree.at(found.value.height).find(entry => core.tree.isAncestor(entry, core.tree.final))!
     expect((found.value.value as AgentRecord).balance).toBe(at.state!.agent(publicKey)!.balance)
@@ -109,7 +109,7 @@ describe('a light node (PROTOCOL “Light client”)', () => {
       [2, full]
     ] as const) {
       const checked = results.get(id)
-      if (checked?.ok !== true || !('verdict' in checked.value)) throw new Error(`block ${entry.height} is checked`)
+      if (checked?.ok !== true || !('verdict' in checked.value)) throw new Error(`expected a verdict for block ${entry.height}`)
       expect(toHex(checked.value.verdict.newRoot)).toBe(toHex(entry.state!.root))
       expect(checked.value.verdict).toMatchObject({ height: entry.height, finding: null, transactions: entry.transactions!.length })
     }
@@ -184,15 +184,15 @@ describe('a light node with a Byzantine peer', () => {
   }
 
   it.each<[string, Tamper]>([
-    ['a larger balance', proofsOf(proof => void (proof.claim[0]!.value = changed(proof.claim[0]!.value)))],
-    ['another path', proofsOf(proof => void (proof.claim[0]!.path = Uint8Array.from(Buffer.from('agents/records/1'))))],
-    ['a sibling', proofsOf(proof => void (proof.claim[0]!.siblings[2] = new Uint8Array(32).fill(1)))],
-    ['a state root', proofsOf(proof => void (proof.header.header.stateRoot = new Uint8Array(32).fill(1)))],
+    ['an altered balance', proofsOf(proof => void (proof.claim[0]!.value = changed(proof.claim[0]!.value)))],
+    ['a proof of a different path', proofsOf(proof => void (proof.claim[0]!.path = Uint8Array.from(Buffer.from('agents/records/1'))))],
+    ['an altered Merkle sibling', proofsOf(proof => void (proof.claim[0]!.siblings[2] = new Uint8Array(32).fill(1)))],
+    ['an altered state root', proofsOf(proof => void (proof.header.header.stateRoot = new Uint8Array(32).fill(1)))],
     ['too few signatures', proofsOf(proof => void proof.header.certificate.signatures.splice(1))],
-    ['invented signatures', proofsOf(proof => proof.header.certificate.signatures.forEach(vote => (vote.signature = new Uint8Array(64))))],
+    ['forged signatures', proofsOf(proof => proof.header.certificate.signatures.forEach(vote => (vote.signature = new Uint8Array(64))))],
     ['nothing', proofsOf(proof => void (proof.claim = []))],
     ['rubbish', (peer, name, bytes) => (peer === 1 && name === 'proofRequest' ? bytes.slice(0, 40) : bytes)],
-    ['rubbish for a header', (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)]
+    ['a corrupted header', (peer, name, bytes) => (peer === 1 && name === 'stateHeaderRequest' ? bytes.with(60, 0xff) : bytes)]
   ])('penalises a peer that sends %s, and keeps syncing from the honest peer', (_name, tamper) => {
     const table = tableOf()
     table.run(6000)

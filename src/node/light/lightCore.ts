@@ -101,7 +101,7 @@ export class LightCore {
     this.recent = new RecentBlocks(this.#desk)
   }
 
-  // -------------------------------------------------------------------------------------- looking
+  // -------------------------------------------------------------------------------------- getters
 
   get genesis(): Genesis {
     return this.#desk.genesis

@@ -48,13 +48,13 @@ const KEEP_EVERY_MS = 10_000
 const NO_BLOCKS = {
   ok: false,
   code: 'light',
-  message: 'This tab is a light node: it keeps no blocks. Become a full node to look into them, or ask for a proof of what you want to know.'
+  message: 'This tab is a light node and does not store blocks. Switch to a full node to inspect blocks, or request a proof of the value you need.'
 } as const
 
 const NO_CHECKPOINT = {
   ok: false,
   code: 'light',
-  message: 'A light node that has begun at genesis knows no checkpoint that others keep. Share the plain link, or let a full node share one.'
+  message: 'This light node started from genesis, so it has no checkpoint to share. Share the plain link, or share a checkpoint from a full node.'
 } as const
 
 type LightOptions = LiveOptions & { /** The trusted checkpoint to start from instead of genesis. */ checkpoint?: Checkpoint | undefined }
@@ -148,11 +148,11 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
         // Persist immediately, because the tab may close at any moment.
         return this.#keep()
       case 'checkpoint':
-        return this.say('sync', `Trust begins at block #${event.state.height}, which the link vouches for.`)
+        return this.say('sync', `Starting from the link’s trusted checkpoint, block #${event.state.height}.`)
       case 'fork':
         return this.say(
           'error',
-          `Two certificates for #${event.height} contradict each other: more than a third of the validators lied. This tab believes nobody any more.`
+          `Two certificates for #${event.height} contradict each other, so more than a third of the validators are Byzantine. This tab no longer trusts any peer.`
         )
       case 'conflict':
         return this.say('warning', event.isAuthority ? CONFLICT_WITH_AUTHORITY : CONFLICT_WITH_PEER)
@@ -164,16 +164,16 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'broken':
         return this.say(
           'error',
-          `Block #${event.height} is final, but does not lead to its state by the rules (${event.code}): more than two thirds of the validators have signed it. Save the check and tell the room.`
+          `Block #${event.height} is final, but re-executing it does not produce its recorded state (${event.code}). More than two thirds of the validators signed it. Save the check and report it to the room.`
         )
       case 'included':
         return this.say('sync', `Your transaction ${event.id.slice(0, 8)} is final.`)
       case 'replaced':
-        return this.say('warning', `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same number.`)
+        return this.say('warning', `Your transaction ${event.id.slice(0, 8)} was replaced by another with the same sequence number.`)
       case 'refused':
         return this.say(
           'warning',
-          `The room did not take your transaction ${event.id.slice(0, 8)}: somebody may have been faster. Look again, and repeat it if you still want it.`
+          `The room did not accept your transaction ${event.id.slice(0, 8)}. Another agent may have acted first. Check whether you still need it, then send it again.`
         )
       case 'social':
         this.kind.events.say(
@@ -184,7 +184,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
       case 'unclear':
         return this.say(
           'warning',
-          `The number of your transaction ${event.id.slice(0, 8)} is used, but nobody here shows the block any more: your balance tells whether it was this one.`
+          `The sequence number of your transaction ${event.id.slice(0, 8)} has been used, but no peer still has the block. Check your balance to see whether this transaction went through.`
         )
     }
   }
@@ -194,7 +194,7 @@ export class LightRuntime extends LiveNode<OwnInput, OwnEffect> {
     this.#keep()
   }
 
-  // ----------------------------------------------------------------------------------- for people
+  // ----------------------------------------------------------------------------------- public API
 
   status(): Status {
     return lightStatus(this.#core, { ...this.surroundings, role: 'light' }, this.timers.now())

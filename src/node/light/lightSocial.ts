@@ -93,7 +93,7 @@ export class LightSocial {
   meme(id: string): ApiResult<MemeView> {
     const found = this.#gallery().find(meme => meme.id === id)
     return found === undefined
-      ? { ok: false, code: 'unknown-meme', message: 'This meme is in none of the newest blocks, and this device keeps no older ones.' }
+      ? { ok: false, code: 'unknown-meme', message: 'This meme is not in a recent block, and this device does not store older blocks.' }
       : { ok: true, value: found }
   }
 

@@ -33,7 +33,7 @@ export function lightNameOf(core: LightCore, publicKey: Uint8Array): string {
 
 function reasonFor(core: LightCore, peers: number): Pick<Status, 'reason' | 'reasonCode'> {
   if (core.belief.fork !== null) return reasonOf('fork')
-  if (core.belief.trouble !== null) return reasonOf('syncing', 'nothing follows here from the link’s checkpoint; the card of the light node says why')
+  if (core.belief.trouble !== null) return reasonOf('syncing', 'cannot sync from the link’s checkpoint; see the light node card for the reason')
   if (peers === 0) return reasonOf('alone')
   if (!core.belief.begun) return reasonOf('syncing', 'asking peers for the block that the link names as its checkpoint')
   return core.head.height === 0 ? reasonOf('syncing', 'asking peers for the newest final block and its signatures') : reasonOf('light')

@@ -55,7 +55,7 @@ type BlockLookUp = Extract<LookUp, { block: WitnessRequest }>
  */
 function noAnswer(code: Uint8Array): Failure {
   const reason = String.fromCharCode(...code)
-  return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'a peer has no proof')
+  return fail(/^[a-z-]{1,32}$/.test(reason) ? reason : 'no-proof', 'the peer has no proof')
 }
 
 export class LookUps {
@@ -77,7 +77,7 @@ export class LookUps {
   begin(wanted: Wanted, now: number, first: PeerId | null = null): void {
     const lookUp = { ...wanted, attempts: 0, since: now }
     if (first !== null) this.#ask(lookUp, first)
-    else if (this.#waiting.length >= MAX_WAITING) wanted.done(fail('busy', 'too many look-ups at once'))
+    else if (this.#waiting.length >= MAX_WAITING) wanted.done(fail('busy', 'too many lookups are waiting'))
     else this.#waiting.push(lookUp)
   }
 
@@ -94,7 +94,7 @@ export class LookUps {
     }
     for (const lookUp of this.#waiting.filter(({ since }) => since <= now - PATIENCE_MS)) {
       this.#waiting.splice(this.#waiting.indexOf(lookUp), 1)
-      lookUp.done(fail(this.belief.trouble ?? 'no-peer', 'nobody was there to be asked'))
+      lookUp.done(fail(this.belief.trouble ?? 'no-peer', 'no peer was available'))
     }
     return this.#waiting.length > 0
   }
@@ -188,7 +188,7 @@ export class LookUps {
 
   #finishProof(lookUp: ValueLookUp, proof: StateProof, { value, shown }: Shown): void {
     const steps = this.belief.trail.stepsTo(proof.header)
-    if (steps === null) this.#again(lookUp, fail('not-later', 'what led to this header is not remembered any more'))
+    if (steps === null) this.#again(lookUp, fail('not-later', 'the headers that lead to this header are no longer retained'))
     else lookUp.done(ok({ value, height: shown.state.height, hash: shown.state.hash, proof, steps }))
   }
 

@@ -34,7 +34,7 @@ export function proofOf(core: Prover, text: string, stored: Stored = NOTHING_STO
   const subject = parseSubject(text)
   if (!subject.ok) return subject
   const shown = core.light.shown()
-  if (shown === null) return fail('nothing-final', 'no state here has a certificate of its own yet')
+  if (shown === null) return fail('nothing-final', 'this node has no certified state yet')
   const body = (hash: Uint8Array): Body | null => bodyOf(core.tree, hash, shown.entry) ?? stored.body
   return prove(core.networkId, shown.header, shown.entry.state!, subject.value, body, era => (era === stored.era ? stored.records : null))
 }

@@ -15,8 +15,8 @@ import { createNodeFast } from '../../platform/crypto/nodeFast'
 import { SocialBook } from '../social/socialView'
 import { LightSeat } from '../testing/lightSeat'
 import type { Tamper } from '../testing/lightSeat'
-import { NodeTable } from '../testing/table'
-import { askerOf, readWish } from '../wishes/table'
+import { NodeTable } from '../testing/cluster'
+import { askerOf, readWish } from '../wishes/cluster'
 import { LightSocial } from './lightSocial'
 
 const verifier = createSyncVerifier({ cache: new VerificationCache(), fast: createNodeFast() })
@@ -30,59 +30,59 @@ const meme = (text: string): TransactionIntent => ({
 })
 
 function room(tamper?: Tamper) {
-  const table = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
-  table.run(4000)
-  const seat = new LightSeat(table, LIGHT, [0, 1, 2], {}, tamper)
-  seat.give({ type: 'watch', on: true })
-  seat.run(14_000)
-  const phone = new LightSocial(seat.core)
-  const wish = (intent: TransactionIntent, from: number | 'phone') => {
-    const asker = from === 'phone' ? { publicKey: seat.core.publicKey, record: seat.core.own?.record ?? null, stateAt: null } : askerOf(table.cores[from]!)
+  const cluster = new NodeTable({ verify: check => verifier.verify(check), founders: 4, parameters: { minCommittee: 1, heartbeatTtl: 100_000 } })
+  cluster.run(4000)
+  const light = new LightSeat(cluster, LIGHT, [0, 1, 2], {}, tamper)
+  light.give({ type: 'watch', on: true })
+  light.run(14_000)
+  const phone = new LightSocial(light.core)
+  const submit = (intent: TransactionIntent, from: number | 'phone') => {
+    const asker = from === 'phone' ? { publicKey: light.core.publicKey, record: light.core.own?.record ?? null, stateAt: null } : askerOf(cluster.cores[from]!)
     const read = readWish(intent, asker)
     if (!read.ok) throw new Error(read.message)
-    if (from === 'phone') seat.give({ type: 'submit', id: 1, intent: read.value })
-    else table.give(from, { type: 'submit', id: 1, intent: read.value })
+    if (from === 'phone') light.give({ type: 'submit', id: 1, intent: read.value })
+    else cluster.give(from, { type: 'submit', id: 1, intent: read.value })
   }
-  return { table, seat, phone, wish, state: () => table.cores[0]!.tree.final.state! }
+  return { cluster, light, phone, submit, state: () => cluster.cores[0]!.tree.final.state! }
 }
 
 describe('social activity on a light node', () => {
   it('shows other agents\' memes, reacts to them and publishes its own', () => {
-    const { seat, phone, wish, state } = room()
-    wish(meme('made on a laptop'), 1)
-    seat.run(12_000)
+    const { light, phone, submit, state } = room()
+    submit(meme('made on a laptop'), 1)
+    light.run(12_000)
     const page = phone.page()
     const [seen] = page.ok ? page.value.memes : []
     expect(seen).toMatchObject({ mine: false, content: { text: 'made on a laptop' }, quality: null })
-    expect(seat.events.filter(({ kind }) => kind === 'social')).toHaveLength(1)
+    expect(light.events.filter(({ kind }) => kind === 'social')).toHaveLength(1)
 
-    wish({ kind: 'react', meme: seen!.id, reaction: 'love' }, 'phone')
-    wish(meme('made on a phone'), 'phone')
-    seat.run(16_000)
+    submit({ kind: 'react', meme: seen!.id, reaction: 'love' }, 'phone')
+    submit(meme('made on a phone'), 'phone')
+    light.run(16_000)
     expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE, toHex(signerAt(1).publicKey)])
     expect(phone.meme(seen!.id)).toMatchObject({ ok: true, value: { myReaction: 'love', reactions: { love: 1 } } })
   })
 
   it('shows an alliance offer and accepts it', () => {
-    const { seat, phone, wish, state } = room()
-    wish({ kind: 'propose-alliance', members: [PHONE], purpose: 'mutualVote', label: '', terms: TERMS }, 2)
-    seat.run(12_000)
+    const { light, phone, submit, state } = room()
+    submit({ kind: 'propose-alliance', members: [PHONE], purpose: 'mutualVote', label: '', terms: TERMS }, 2)
+    light.run(12_000)
     const [offer] = phone.view().alliances
     expect(offer).toMatchObject({ status: 'offered', mine: true, signedByMe: false, proposer: toHex(signerAt(2).publicKey) })
-    wish({ kind: 'accept-alliance', alliance: offer!.id }, 'phone')
-    seat.run(12_000)
+    submit({ kind: 'accept-alliance', alliance: offer!.id }, 'phone')
+    light.run(12_000)
     const [record] = [...state().view.social.alliances.getAllReadonlyValues()]
     expect(record!.status).toBe(ALLIANCE_ACTIVE)
     expect(phone.view().alliances).toMatchObject([{ id: offer!.id, status: 'active', formedAt: record!.formedAt, until: record!.until }])
   })
 
   it('answers a poll and counts the same votes as a full node', () => {
-    const { table, seat, phone, wish } = room()
-    wish({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
-    seat.run(12_000)
-    wish({ kind: 'answer', option: 1 }, 'phone')
-    wish({ kind: 'answer', option: 0 }, 3)
-    seat.run(16_000)
+    const { cluster, light, phone, submit } = room()
+    submit({ kind: 'poll', question: 'Pizza?', options: ['yes', 'no'] }, 1)
+    light.run(12_000)
+    submit({ kind: 'answer', option: 1 }, 'phone')
+    submit({ kind: 'answer', option: 0 }, 3)
+    light.run(16_000)
     const { poll } = phone.view()
     expect(poll).toMatchObject({
       question: 'Pizza?',
@@ -91,7 +91,7 @@ describe('social activity on a light node', () => {
         { text: 'no', votes: 1, mine: true }
       ]
     })
-    const laptop = new SocialBook(table.cores[2]!).view().poll!
+    const laptop = new SocialBook(cluster.cores[2]!).view().poll!
     expect({ ...laptop, options: laptop.options.map(({ text, votes }) => [text, votes]) }).toEqual({
       ...poll,
       options: [
@@ -102,33 +102,33 @@ describe('social activity on a light node', () => {
   })
 
   it('reports a transaction that the chain rejects, and still gets the next one included', { tags: 'slow' }, () => {
-    const { seat, wish, state } = room()
-    wish({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
-    wish(meme('not stuck'), 'phone')
-    seat.run(140_000)
-    expect(seat.events.filter(({ kind }) => kind === 'refused')).toHaveLength(1)
+    const { light, submit, state } = room()
+    submit({ kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'phone')
+    submit(meme('not stuck'), 'phone')
+    light.run(140_000)
+    expect(light.events.filter(({ kind }) => kind === 'refused')).toHaveLength(1)
     expect([...recentMemes(state())].map(({ creator }) => toHex(creator))).toEqual([PHONE])
   })
 
   it('penalises a peer that strips transactions from blocks', () => {
-    const { seat, phone, wish } = room((peer, name, bytes) => {
+    const { light, phone, submit } = room((peer, name, bytes) => {
       const message = peer === 1 && name === 'rangeRequest' ? decodeMessage(bytes, ['rangeReply']) : null
       if (message?.ok !== true) return bytes
       const { blocks, certificate } = message.value.value
       return encodeMessage('rangeReply', { certificate, blocks: blocks.map(block => ({ ...block, transactions: [] })) })
     })
-    wish(meme('hidden?'), 0)
-    seat.run(16_000)
+    submit(meme('hidden?'), 0)
+    light.run(16_000)
     expect(phone.view().memes.total).toBe(1)
-    expect(seat.penalised).toContain('1')
+    expect(light.penalised).toContain('1')
   })
 
   it('fetches no blocks while the activity is not being watched', () => {
-    const { seat } = room()
-    seat.give({ type: 'watch', on: false })
-    seat.run(4000)
-    const { version } = seat.core.recent
-    seat.run(20_000)
-    expect(seat.core.recent.version).toBe(version)
+    const { light } = room()
+    light.give({ type: 'watch', on: false })
+    light.run(4000)
+    const { version } = light.core.recent
+    light.run(20_000)
+    expect(light.core.recent.version).toBe(version)
   })
 })

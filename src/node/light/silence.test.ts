@@ -17,7 +17,7 @@ describe('StallDetector', () => {
     expect(silence.isLong(PACE, 0)).toBe(false)
     silence.note(7, LONG_MS, PACE.blockIntervalMs)
     expect(silence.isLong(PACE, 0)).toBe(true)
-    expect(silence.isLong(PACE, 1), 'a family whose rounds may take a slot more').toBe(false)
+    expect(silence.isLong(PACE, 1), 'not stalled if the family\'s rounds may take one more slot').toBe(false)
     silence.note(8, LONG_MS + 1000, PACE.blockIntervalMs)
     expect(silence.isLong(PACE, 0)).toBe(false)
   })

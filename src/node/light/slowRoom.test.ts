@@ -22,5 +22,5 @@ it('polls once a minute in a room with daily blocks, so that it notices a new bl
   }
   const pauses = askedAt.slice(1).map((at, i) => at - askedAt[i])
   expect(Math.max(...pauses)).toBeLessThanOrEqual(61)
-  expect(askedAt.length, 'and not all the time').toBeLessThan(15)
+  expect(askedAt.length, 'does not poll continuously').toBeLessThan(15)
 })

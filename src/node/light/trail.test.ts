@@ -62,7 +62,7 @@ describe('HeaderChain.stepsTo', () => {
   it('ends with the linked header when given a different header of the same block', () => {
     const trail = new Trail(network, genesisTrust(genesis))
     expect(trail.take(twoOfFour)).toEqual({ ok: true, value: true })
-    expect(trail.take(oneOfFour), 'known already').toEqual({ ok: true, value: false })
+    expect(trail.take(oneOfFour), 'the block is already known').toEqual({ ok: true, value: false })
     const way = trail.stepsTo(oneOfFour)!
     expect(way.at(-1)!.header).toEqual(oneOfFour.header)
     expect(links(way)).toBe(true)

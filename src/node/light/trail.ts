@@ -81,7 +81,7 @@ export class Trail {
       return link.ok ? fail('fork', `two certified blocks at height ${state.height}`) : link
     }
     const before = this.#before(state.height)
-    if (before === null) return fail('not-later', 'older than what is remembered')
+    if (before === null) return fail('not-later', 'the header is older than every retained state')
     const link = linkStateHeader(before, next)
     if (!link.ok) return link
     if (state.height < this.head.height) return ok(false)

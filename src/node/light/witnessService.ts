@@ -24,11 +24,11 @@ const FRAME_BYTES = 64
  */
 function madeFor({ tree, rules, networkId, light }: NodeCore, { hash: [hash], height }: WitnessRequest): Result<BlockWitness> {
   const shown = light.shown()
-  if (shown === null) return fail('nothing-final', 'no state here has a certificate of its own yet')
+  if (shown === null) return fail('nothing-final', 'this node has no certified state yet')
   const isFinal = (entry: BlockEntry): boolean => entry === tree.final || tree.isAncestor(entry, tree.final)
   const entry = hash === undefined ? tree.at(height).find(isFinal) : tree.get(toHex(hash))
-  if (entry === undefined || entry.height === 0 || !isFinal(entry)) return fail('unknown-block', 'no final block of this name is in memory here')
-  if (entry.height > shown.entry.height) return fail('not-yet', 'the block is younger than the newest state that can be shown')
+  if (entry === undefined || entry.height === 0 || !isFinal(entry)) return fail('unknown-block', 'this node has no such final block in memory')
+  if (entry.height > shown.entry.height) return fail('not-yet', 'the block is newer than the newest certified state')
   const parent = tree.get(entry.parent)
   const before = parent?.state ?? (parent === undefined ? null : tree.states.get(parent.header.stateRoot))
   if (parent === undefined || before === null || entry.transactions === null) return fail('state-gone', 'the state before this block is no longer in memory')

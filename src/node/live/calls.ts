@@ -5,8 +5,8 @@
 import { fail } from '../../core/result'
 import type { Failure } from '../../core/result'
 
-const STOPPED = fail('stopped', 'this node has ended')
-const BUSY = fail('busy', 'too many questions at once')
+const STOPPED = fail('stopped', 'this node has stopped')
+const BUSY = fail('busy', 'too many calls are pending')
 
 export class Calls {
   readonly #open = new Map<number, (answer: unknown) => void>()

@@ -209,12 +209,12 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
 
   it.each<[string, Network['publish']]>([
     [
-      'at once',
+      'synchronously',
       () => {
         throw new RangeError('too large for gossip')
       }
     ],
-    ['later', () => Promise.reject(new RangeError('too large for gossip'))]
+    ['asynchronously', () => Promise.reject(new RangeError('too large for gossip'))]
   ])('keeps running, and counts and logs the failure, when publishing fails %s', async (_when, publish) => {
     const { network } = new GuestNetwork(room, () => ({ publish }))
     const guest = await member({ network })
@@ -237,7 +237,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
     ])
     guest.cut(['b'])
     expect(guest.slices().peers.map(({ cut }) => cut)).toEqual([false, true])
-    expect(guest.log.lines().at(-1)?.text).toContain('cut off from 1')
+    expect(guest.log.lines().at(-1)?.text).toContain('partitioned from 1')
     await guest.stop()
   })
 
@@ -258,7 +258,7 @@ describe.each(['full', 'light'] as const)('a %s node', kind => {
   it('catches up after all peers disconnect and reconnect', async () => {
     let isAway = false
     const link = new GuestNetwork(room, inner => ({
-      request: (...asked) => (isAway ? Promise.reject(new RequestError('unreachable', 'nobody is linked')) : inner.request(...asked))
+      request: (...asked) => (isAway ? Promise.reject(new RequestError('unreachable', 'no peer is connected')) : inner.request(...asked))
     }))
     const guest = await member({ network: link.network })
     isAway = true

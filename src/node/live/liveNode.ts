@@ -197,7 +197,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   protected publish(topic: Topic, bytes: Uint8Array): void {
     this.bump('published')
     const delivery = (async () => this.options.network.publish(topic, bytes))().catch((error: unknown) => {
-      this.note('warn', 'network', `a message of ${bytes.length} bytes was not published: ${String(error)}`)
+      this.note('warn', 'network', `failed to publish a message of ${bytes.length} bytes: ${String(error)}`)
       return { sent: [], failed: this.links.transports().map(({ peerId }) => peerId) }
     })
     this.#deliveries.note(topic, delivery)
@@ -291,7 +291,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
   cut(peers: PeerId[]): void {
     this.links.cut = [...peers]
     this.options.network.cut(peers)
-    this.note('warn', 'network', peers.length === 0 ? 'healed: no peer is cut off' : `cut off from ${peers.length} peers`)
+    this.note('warn', 'network', peers.length === 0 ? 'partition healed: no peers are blocked' : `partitioned from ${peers.length} peers`)
     this.publisher.changed()
   }
 
@@ -320,7 +320,7 @@ export abstract class LiveNode<OwnInput, OwnEffect> {
     this.publisher.stop()
     for (const calls of [this.wishes, this.answers, this.requests]) calls.end()
     const written = this.keeper.end()
-    await this.options.network.stop().catch((error: unknown) => this.note('warn', 'network', `did not end well: ${String(error)}`))
+    await this.options.network.stop().catch((error: unknown) => this.note('warn', 'network', `failed to stop the network: ${String(error)}`))
     await written
   }
 

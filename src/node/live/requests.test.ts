@@ -12,7 +12,7 @@ it('doubles the timeout after a request times out, and resets it once replies ar
     request: async (_peer: string, _bytes: Uint8Array, timeoutMs: number) => {
       waited.push(timeoutMs)
       now += Math.min(takes, timeoutMs)
-      if (takes > timeoutMs) throw new RequestError('timeout', 'no answer in time')
+      if (takes > timeoutMs) throw new RequestError('timeout', 'the request timed out')
       return new Uint8Array(1)
     }
   }

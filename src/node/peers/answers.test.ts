@@ -51,7 +51,7 @@ describe('R7: the reply about unfinalised rounds', () => {
     expect(announces.at(-1)).toEqual(all.at(-1))
     expect(
       announces.filter(({ header }) => header.height === 1),
-      'and then all of the lowest, which the others rest on'
+      'the lowest height has the next priority, because later blocks build on it'
     ).toHaveLength(30)
   })
 

@@ -124,7 +124,7 @@ export function bodies(entries: readonly (BlockEntry | undefined)[]): Block[] {
 }
 
 export function wholeBlock(entry: BlockEntry): Block {
-  assert(entry.transactions !== null, 'the body is here')
+  assert(entry.transactions !== null, 'the block body is available')
   return { header: entry.header, signature: entry.signature, transactions: entry.transactions }
 }
 

@@ -201,11 +201,11 @@ export class CatchUp {
       this.stateSync.noteBlocksGone(from)
       return desk.peers.noteClaim(from, false)
     }
-    if (reply.blocks.length > longestRange(desk.genesis)) return refuse('range longer than asked for')
+    if (reply.blocks.length > longestRange(desk.genesis)) return refuse('range longer than requested')
     const far = this.#asksFarAbove !== null
     this.#asksFarAbove = null
     const hashes = reply.blocks.map(block => blockHash(desk.networkId, block.header))
-    if (certificate.kind !== VOTE_FINALISE || !equalBytes(certificate.hash, hashes.at(-1)!)) return refuse('range without its certificate')
+    if (certificate.kind !== VOTE_FINALISE || !equalBytes(certificate.hash, hashes.at(-1)!)) return refuse('range lacks a matching certificate')
     for (let i = 1; i < reply.blocks.length; i++) if (!equalBytes(reply.blocks[i]!.header.parent, hashes[i - 1]!)) return refuse('range is not a chain')
     // A range that ends below the requested height does not support the peer's claim. A range that
     // this node finalised while waiting is not the peer's fault.

@@ -13,7 +13,7 @@ export const historiesCanConflict = ({ authority, leakAfter }: Genesis): boolean
 
 /** The warning for a node whose history conflicts with the authority's. */
 export const CONFLICT_WITH_AUTHORITY =
-  'The room’s authority has finalised other blocks than this node, usually because its operator forced a restart. ' +
+  'The room’s authority has finalised different blocks from this node, usually because its operator forced a restart. ' +
   'This node keeps its own history until you rejoin the room.'
 
 /** The warning for a node whose history conflicts with that of a peer other than the authority. */

@@ -141,8 +141,8 @@ describe('recovery checkpoints', () => {
     const victim = new Victim(network, 1)
     victim.hear('announce', announceOf(block))
     victim.hear('transaction', anchor)
-    expect(victim.core.tree.final.height, 'nothing became final by it').toBe(0)
-    expect(victim.core.rounds.setAt(2)!.weights.size, 'the set is what it was').toBe(4)
+    expect(victim.core.tree.final.height, 'the checkpoint finalised nothing').toBe(0)
+    expect(victim.core.rounds.setAt(2)!.weights.size, 'the validator set is unchanged').toBe(4)
   })
 })
 
@@ -177,7 +177,7 @@ describe('catching up', () => {
         victim.answer(id, to, 'bodiesReply', { blocks: to === 'peer 5' ? [block(chain[0]!)] : [] })
       }
       const asked = victim.asked('bodiesRequest').map(({ to }) => to)
-      expect(new Set(asked).size, 'each once').toBe(asked.length)
+      expect(new Set(asked).size, 'each peer is asked only once').toBe(asked.length)
       expect(asked.at(-1)).toBe('peer 5')
       expect(victim.core.tree.get(chain[0]!.hash)?.transactions).not.toBeNull()
     }
@@ -214,10 +214,10 @@ describe('catching up', () => {
   }
 
   it.each([
-    ['a certificate by strangers', (victim: Victim, id: number) => victim.answer(id, LIAR, 'rangeReply', range(1, 4, strangers))],
+    ['a certificate signed by non-validators', (victim: Victim, id: number) => victim.answer(id, LIAR, 'rangeReply', range(1, 4, strangers))],
     ['nothing', (victim: Victim, id: number) => victim.answer(id, LIAR, 'rangeReply', { blocks: [], certificate: [] })],
     [
-      'no answer at all',
+      'no reply',
       (victim: Victim, id: number) => {
         victim.now += SILENCE_MS
         return victim.give({ type: 'reply', id, from: LIAR, result: { ok: false, code: 'timeout', detail: '' } })
@@ -259,9 +259,9 @@ describe('floods', () => {
     victim.run(20_000, ({ id, to, message: { kind } }) => {
       if (kind === 'roundsRequest') victim.answer(id, to, 'roundsReply', { announces: junk.splice(0, MAX_ROUND_ANNOUNCES), votes: [], certificates: [] })
     })
-    expect(junk, 'the flood has arrived').toEqual([])
+    expect(junk, 'the whole flood was delivered').toEqual([])
     victim.hear('announce', announceOf(first), FRIEND)
-    expect(victim.core.tree.get(first.hash)?.state, 'the honest block is here and was executed').toBeTruthy()
+    expect(victim.core.tree.get(first.hash)?.state, 'the honest block was accepted and executed').toBeTruthy()
   })
 
   it('S10: sends only a few requests for a parent block that no peer has', () => {
@@ -318,7 +318,7 @@ describe('floods', () => {
     const head = victim.core.head()
     expect(head.height).toBeGreaterThanOrEqual(before)
     expect(head.header.timestamp).toBeLessThanOrEqual(victim.now + head.state!.config.slotMs)
-    expect(chain.at(-1)!.header.timestamp, 'the premise').toBeGreaterThan(victim.now + HEIGHT_WINDOW)
+    expect(chain.at(-1)!.header.timestamp, 'the chain extends far into the future').toBeGreaterThan(victim.now + HEIGHT_WINDOW)
   })
 })
 
@@ -344,7 +344,7 @@ describe('ingress', () => {
     const reply = encodeMessage('roundsReply', { announces: [announceOf(second, [giant])], votes: [], certificates: [giant] })
     const opened = new Ingress(context).openReply('roundsRequest', reply)
     if (isRefusal(opened)) throw new Error(opened.code)
-    expect(opened.checks, 'the proposal itself').toHaveLength(1)
+    expect(opened.checks, 'only the proposal signature is checked').toHaveLength(1)
     expect(opened.message.value).toMatchObject({ certificates: [], announces: [{ parentCertificate: [] }] })
   })
 

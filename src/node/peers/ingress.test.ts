@@ -214,7 +214,7 @@ describe('gossip admission (PROTOCOL §5)', () => {
 
   it('admits an opinion only if it is from a validator, within its window, validly signed and self-consistent (R8)', () => {
     const send = (opinion: Opinion) => gossip('presence', encodeMessage('opinion', opinion))
-    expect(isRefusal(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be final before all have spoken').toBe(false)
+    expect(isRefusal(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS + 1))), 'a block may be finalised before all opinions arrive').toBe(false)
     expect(send(opinionOf(alice, FINAL - LATE_OPINION_HEIGHTS))).toMatchObject(refused('ignore', 'below-final'))
     expect(send(opinionOf(alice, FINAL + HEIGHT_WINDOW + 1))).toMatchObject(refused('ignore', 'above-window'))
     expect(send(opinionOf(alice, FINAL + 101))).toMatchObject(refused('ignore', 'unknown-set'))
@@ -225,7 +225,7 @@ describe('gossip admission (PROTOCOL §5)', () => {
     const twice = { code: 1, points: POINTS_OFFSET }
     expect(send(opinionOf(alice, FINAL + 1, { reasons: [twice, twice] }))).toMatchObject(refused('reject', 'bad-opinion'))
     const four = encodeMessage('opinion', opinionOf(alice, FINAL + 1, { reasons: [1, 2, 3, 4].map(code => ({ code, points: 0 })) }))
-    expect(isRefusal(gossip('presence', four)), 'four reasons').toBe(false)
+    expect(isRefusal(gossip('presence', four)), 'four reasons are allowed').toBe(false)
     expect(gossip('presence', concat(four, Uint8Array.of(5, 0, 0)))).toMatchObject(refused('reject', 'malformed'))
   })
 
@@ -249,7 +249,7 @@ describe('token bucket', () => {
       const result = gossip('vote', bytes)
       if (isRefusal(result) && result.code === 'rate-limited') return i * (length + MESSAGE_COST_BYTES)
     }
-    throw new Error('the bucket has no bottom')
+    throw new Error('the token bucket never ran out')
   }
 
   it('ignores a peer that has used up its burst until the bucket refills, without affecting other peers', () => {

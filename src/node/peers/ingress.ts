@@ -272,7 +272,7 @@ export class Ingress<Id = string> {
     }
     const weeded: MessageOf<'roundsReply'> = { ...message, value }
     const checks = checksOf(this.#context.networkId, weeded)
-    assert(checks.ok, 'parts of what is well formed')
+    assert(checks.ok, 'a subset of a well-formed reply is well formed')
     return { message: weeded, checks: checks.value }
   }
 

@@ -45,7 +45,7 @@ describe('PeerBook', () => {
     }
     expect([book.nextAhead(10)?.peer, book.nextAhead(10)?.peer]).toEqual(['honest', 'honest'])
     expect(book.behind(10, () => true)).toBe(10)
-    expect(book.nextAhead(19), 'one block more is on its way by itself').toBeNull()
+    expect(book.nextAhead(19), 'a single missing block will arrive by gossip').toBeNull()
     book.noteClaim('liar', true)
     expect(book.nextAhead(19)?.peer).toBe('liar')
   })
@@ -69,7 +69,7 @@ describe('PeerBook', () => {
     const votes = (publicKey: string) => publicKey.startsWith('01')
     expect(book.behind(0, votes)).toBe(4000)
     book.replaceLinks(['server', 'x', 'y', 'z', 'frozen'])
-    expect(book.behind(0, votes), 'one that never says hello hides nothing either').toBe(4000)
+    expect(book.behind(0, votes), 'a peer that never sends a hello is ignored').toBe(4000)
   })
 
   it('without known voters, ignores peers that are not ahead only if its own final block is old', () => {
@@ -116,7 +116,7 @@ describe('PeerBook', () => {
       for (const [i, peer] of free.entries()) book.noteHello(peer, hello(2 + i, 1_000_000), 10)
       const votes = (publicKey: string) => publicKey.startsWith('01')
       expect(book.leads(10, all, votes)).toEqual([0, 0, 0, 0])
-      expect(book.leads(10, all, none), 'a newcomer that has found no voter yet').toEqual([0, 999_990, 999_990, 999_990])
+      expect(book.leads(10, all, none), 'without a known voter, every claim counts').toEqual([0, 999_990, 999_990, 999_990])
     })
 
     it('counts only connected peers that have sent a hello and answer requests', () => {

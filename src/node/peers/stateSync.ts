@@ -164,7 +164,7 @@ export class StateSync {
     this.probes.clear()
     this.#retryAt = retryAt
     if (retryAt > 0)
-      this.desk.event({ kind: 'state-sync', step: 'given-up', height: this.desk.tree.final.height, detail: 'no peer has a snapshot that can be checked' })
+      this.desk.event({ kind: 'state-sync', step: 'given-up', height: this.desk.tree.final.height, detail: 'no peer has a verifiable snapshot' })
   }
 
   // ------------------------------------------------------------------------------ Handling replies
@@ -250,7 +250,7 @@ export class StateSync {
       kind: 'state-sync',
       step: 'complete',
       height: header.height,
-      detail: `${done} chunks, ${kept} of them here before, ${bytes} bytes, ${peers} peers`
+      detail: `${done} chunks, ${kept} of them already stored, ${bytes} bytes, ${peers} peers`
     })
     const roots = new Set(this.#kept)
     this.#kept.clear()

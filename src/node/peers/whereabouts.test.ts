@@ -68,8 +68,8 @@ describe('DivergenceMonitor on the authority', () => {
   it.each([
     ['is behind on the same chain', 6000, false, 0],
     ['is ahead on the same chain', LONG_MS, false, 0],
-    ['is behind on another chain', 7000, true, 1],
-    ['is ahead on another chain', LONG_MS, true, 1]
+    ['is behind on a conflicting chain', 7000, true, 1],
+    ['is ahead on a conflicting chain', LONG_MS, true, 1]
   ])('reports only real conflicts when a peer %s', async (_where, ms, apart, conflictingPeers) => {
     const { found, whereabouts } = await compare(room(SHORT_MS), room(ms, apart), 1)
     for (const now of [5000, 10_000]) whereabouts.follow(now)
@@ -80,11 +80,11 @@ describe('DivergenceMonitor on the authority', () => {
 
 describe('DivergenceMonitor on an ordinary node', () => {
   it.each([
-    ['as far on the same chain', SHORT_MS, false, []],
+    ['at the same height on the same chain', SHORT_MS, false, []],
     ['behind on the same chain', 6000, false, []],
     ['ahead on the same chain', LONG_MS, false, []],
-    ['behind on another chain', 7000, true, ['chain']],
-    ['ahead on another chain', LONG_MS, true, ['chain']]
+    ['behind on a conflicting chain', 7000, true, ['chain']],
+    ['ahead on a conflicting chain', LONG_MS, true, ['chain']]
   ])('reports only real divergence when the authority is %s', async (_where, ms, apart, found) => expect(await findings(room(SHORT_MS), room(ms, apart))).toEqual(found))
 })
 

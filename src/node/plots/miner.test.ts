@@ -18,19 +18,19 @@ import { PlotService } from './plotService'
 
 const founder = signerAt(0)
 /** A fake helper thread that does its work on the calling thread. */
-const another = () => ({
-  thread: { pages: async (...wanted) => plotPages(...wanted), look: async (...wanted) => lookFast(...wanted) },
+const spawnHelper = () => ({
+  thread: { pages: async (...wanted) => plotPages(...wanted), scan: async (...wanted) => lookFast(...wanted) },
   end: () => undefined
 })
 const on = (folder, card = async () => null) => ({
   folderOf: async () => folder,
-  breathe,
+  yieldToEventLoop,
   now: () => performance.now(),
-  another,
-  card,
-  cardLooker: async () => null
+  spawnHelper,
+  gpuGenerator: card,
+  gpuScanner: async () => null
 })
-const breathe = () => new Promise(resolve => setImmediate(resolve))
+const yieldToEventLoop = () => new Promise(resolve => setImmediate(resolve))
 const MATURITY = 3
 
 /**
@@ -49,7 +49,7 @@ async function mining(folder, heights, times = {}) {
   const { value: core } = NodeCore.open({ genesis, signer: founder, name: 'Ada' }, null, TEST_TIME)
   let now = TEST_TIME
   let ids = 0
-  const said = []
+  const logged = []
   const handle = input => {
     let wake = now + 1000
     for (const waiting = core.handle(input, now); waiting.length > 0;) {
@@ -57,7 +57,7 @@ async function mining(folder, heights, times = {}) {
       if (effect.type === 'wake') wake = effect.at
       if (effect.type === 'store') waiting.push(...core.handle({ type: 'stored', row: effect.row, outcome: { ok: true } }, now))
     }
-    miner?.follow()
+    miner?.tick()
     return wake
   }
   const submit = async intent => (handle({ type: 'submit', id: ++ids, intent }), { ok: true, value: { id: '' } })
@@ -69,7 +69,7 @@ async function mining(folder, heights, times = {}) {
       submit,
       found: (challenge, answer) => handle({ type: 'proved', challenge, answer }),
       count: () => undefined,
-      say: text => said.push(text)
+      say: text => logged.push(text)
     },
     thread,
     2
@@ -78,57 +78,57 @@ async function mining(folder, heights, times = {}) {
   const run = async until => {
     for (let steps = 0; core.tree.final.height < until && steps < 100 * until; steps++) {
       const wake = handle({ type: 'tick' })
-      for (let i = 0; i < 20; i++) await breathe()
+      for (let i = 0; i < 20; i++) await yieldToEventLoop()
       now = Math.max(now + 1, wake)
     }
   }
   if (heights > 0) await run(heights)
-  return { core, miner, thread, run, said }
+  return { core, miner, thread, run, logged }
 }
 
 const whole = async thread => {
-  while ((await thread.plots()).some(({ state }) => state !== 'whole')) await breathe()
+  while ((await thread.plots()).some(({ state }) => state !== 'whole')) await yieldToEventLoop()
 }
 
 describe('Miner', () => {
   it('registers a completed plot and produces blocks with it once it has matured', async () => {
-    const { core, miner, thread, run, said } = await mining(new MemoryFolder(), 2)
-    expect(await miner.wish({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
+    const { core, miner, thread, run, logged } = await mining(new MemoryFolder(), 2)
+    expect(await miner.runCommand({ kind: 'make', bytes: 1 << 20 })).toMatchObject({
       ok: true,
       value: { counts: true, plots: [{ leaves: 32_768, registeredAt: null }] }
     })
     await whole(thread)
     await run(10)
-    const { value: view } = await miner.wish(null)
+    const { value: view } = await miner.runCommand(null)
     const registeredAt = Number(view.plots[0].registeredAt)
-    expect(said).toEqual(['Registers its plot of 32768 leaves.'])
+    expect(logged).toEqual(['Registering a plot with 32768 leaves.'])
     const number = core.tree.final.state.plots().findIndex(({ leaves }) => leaves === 32_768)
     expect(number).toBeGreaterThan(0)
     await run(registeredAt + MATURITY + 6)
     const used = Array.from({ length: 6 }, (_, i) => claimIn(core.tree.at(registeredAt + MATURITY + i)[0].header.claim)?.plot)
     // The plot is 128 times as large as the automatic plot.
     expect(used.filter(plot => plot === number).length).toBeGreaterThanOrEqual(5)
-    expect((await miner.wish(null)).value).toMatchObject({ place: 'memory', share: 1 })
+    expect((await miner.runCommand(null)).value).toMatchObject({ place: 'memory', share: 1 })
     expect(view.expectedWaitMs).not.toBeNull()
-    const { best } = (await miner.wish(null)).value
+    const { best } = (await miner.runCommand(null)).value
     expect(best.length).toBeGreaterThan(3)
     // Each challenge scans 4,096 leaves.
     expect(Math.max(...best.map(({ oneIn }) => oneIn))).toBeGreaterThan(1000)
-    expect((await miner.wish(null)).value.missing).toEqual([])
+    expect((await miner.runCommand(null)).value.missing).toEqual([])
     // The plot's reads and wins are counted and summarised.
-    const [{ reads, wins, rank, record }] = (await miner.wish(null)).value.plots
+    const [{ reads, wins, rank, record }] = (await miner.runCommand(null)).value.plots
     const won = Array.from({ length: core.tree.final.height }, (_, i) => claimIn(core.tree.at(i + 1)[0].header.claim)?.plot)
     expect([wins, rank]).toEqual([won.filter(plot => plot === number).length, 1])
     expect(reads).toBeGreaterThan(MATURITY)
-    expect(record).toMatch(new RegExp(`^Read ${reads} times since the start at \\d+ MB a second, ${wins} blocks made with it\\.$`))
-    expect((await miner.wish(null)).value.plots[0]).toMatchObject({ leftMs: null, answerMs: expect.any(Number), computeMs: expect.any(Number) })
+    expect(record).toMatch(new RegExp(`^Read ${reads} times since start-up at \\d+ MB/s, produced ${wins} blocks\\.$`))
+    expect((await miner.runCommand(null)).value.plots[0]).toMatchObject({ leftMs: null, answerMs: expect.any(Number), computeMs: expect.any(Number) })
     // A removed plot stays registered. A new plot of the same size reuses its seed, while a plot of
     // a different size gets a new seed.
-    await miner.wish({ kind: 'remove', plot: view.plots[0].name })
-    expect((await miner.wish(null)).value).toMatchObject({ plots: [], missing: [32_768] })
-    await miner.wish({ kind: 'make', bytes: 1 << 21 })
-    await miner.wish({ kind: 'make', bytes: 1 << 20 })
-    const made = (await miner.wish(null)).value
+    await miner.runCommand({ kind: 'remove', plot: view.plots[0].name })
+    expect((await miner.runCommand(null)).value).toMatchObject({ plots: [], missing: [32_768] })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 21 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
+    const made = (await miner.runCommand(null)).value
     expect(made.plots.map(({ seed, leaves }) => [seed === view.plots[0].seed, leaves])).toEqual([
       [false, 65_536],
       [true, 32_768]
@@ -138,10 +138,10 @@ describe('Miner', () => {
   it('finds a proof in a later window when the first window has none', { tags: 'slow' }, async () => {
     // With one-slot windows, more than a third of the windows have no proof.
     const { core, miner, thread, run } = await mining(new MemoryFolder(), 2, { blockIntervalMs: 1000 })
-    await miner.wish({ kind: 'make', bytes: 1 << 20 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
     await whole(thread)
     await run(10)
-    const from = Number((await miner.wish(null)).value.plots[0].registeredAt) + MATURITY
+    const from = Number((await miner.runCommand(null)).value.plots[0].registeredAt) + MATURITY
     await run(from + 120)
     const windows = Array.from({ length: 60 }, (_, i) => claimIn(core.tree.at(from + 60 + i)[0].header.claim)?.window ?? 'none')
     expect(windows).not.toContain('none')
@@ -152,7 +152,7 @@ describe('Miner', () => {
     const { core, thread, miner, run } = await mining(new MemoryFolder(), 0)
     await thread.make(plotSeedAt(1), 64)
     await whole(thread)
-    await miner.wish(null)
+    await miner.runCommand(null)
     await run(6)
     const [asked, found] = [[], []]
     const answer = { proof: null, shares: [] }
@@ -175,8 +175,8 @@ describe('Miner', () => {
       1
     )
     await other.open()
-    other.follow()
-    await breathe()
+    other.tick()
+    await yieldToEventLoop()
     const { chain, height } = core.head().state
     expect(asked.map(({ challenge }) => challenge)).toContainEqual(challengeOf(chain.seed, Number(height) + 2, 0))
     expect(found).toEqual(asked.map(({ challenge }) => [challenge, answer]))
@@ -184,29 +184,29 @@ describe('Miner', () => {
 
   it('plots with the configured number of threads, and rejects a count that is invalid or exceeds the cores', { tags: 'slow' }, async () => {
     const { miner, thread } = await mining(new MemoryFolder(), 0)
-    expect((await miner.wish({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
-    await miner.wish({ kind: 'make', bytes: 1 << 20 })
+    expect((await miner.runCommand({ kind: 'threads', count: 2 })).value).toMatchObject({ threads: 2, cores: 2 })
+    await miner.runCommand({ kind: 'make', bytes: 1 << 20 })
     await whole(thread)
     const [{ root }] = await thread.plots()
     expect(root).toBe(toHex(plotRoot(founder.publicKey, plotSeedAt(1), 1 << 15, PAGE_FUNCTION)))
-    for (const count of [0, 3, 1.5]) expect(await miner.wish({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
+    for (const count of [0, 3, 1.5]) expect(await miner.runCommand({ kind: 'threads', count })).toMatchObject({ ok: false, code: 'bad-threads' })
   })
 
   it('rejects an invalid size, too many plots or too little disk space, and states the limit', async () => {
     const { miner } = await mining(new MemoryFolder(3 << 20), 0)
-    for (const bytes of [0, 1000, NaN, Infinity]) expect(await miner.wish({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
-    expect(await miner.wish({ kind: 'make', bytes: 16 << 26 })).toMatchObject({ ok: false, message: expect.stringContaining('there is a place for 15 more') })
-    expect(await miner.wish({ kind: 'make', bytes: 1 << 27 })).toMatchObject({
+    for (const bytes of [0, 1000, NaN, Infinity]) expect(await miner.runCommand({ kind: 'make', bytes })).toMatchObject({ ok: false, code: 'bad-plot' })
+    expect(await miner.runCommand({ kind: 'make', bytes: 16 << 26 })).toMatchObject({ ok: false, message: expect.stringContaining('you can add 15 more') })
+    expect(await miner.runCommand({ kind: 'make', bytes: 1 << 27 })).toMatchObject({
       ok: false,
-      message: 'That takes 128 MiB, and the disk has 3 MiB left. Make less, or free some space first.'
+      message: 'This needs 128 MiB, but the disk has only 3 MiB free. Choose a smaller size, or free some space first.'
     })
-    expect((await miner.wish(null)).value.plots).toEqual([])
+    expect((await miner.runCommand(null)).value.plots).toEqual([])
   })
 
   it('splits a request above the size limit into several plots of the maximum size', async () => {
     const { miner, core } = await mining(new MemoryFolder(), 0)
-    const { value } = await miner.wish({ kind: 'make', bytes: 3 << 26 })
-    await miner.wish({ kind: 'pause' })
+    const { value } = await miner.runCommand({ kind: 'make', bytes: 3 << 26 })
+    await miner.runCommand({ kind: 'pause' })
     expect(value.plots.map(({ leaves }) => leaves)).toEqual([1 << 21, 1 << 21, 1 << 21])
     expect(new Set(value.plots.map(({ seed }) => seed)).size).toBe(3)
     expect(value.countedBytes).toBe(2 ** 29)
@@ -226,17 +226,17 @@ describe('PlotService', () => {
     const folder = new MemoryFolder()
     const first = await opened(folder)
     await first.make(plotSeedAt(1), 1 << 14)
-    while ((await first.plots())[0].made === 0) await breathe()
+    while ((await first.plots())[0].made === 0) await yieldToEventLoop()
     await first.pause()
-    while ((await first.plots())[0].state === 'making') await breathe()
+    while ((await first.plots())[0].state === 'making') await yieldToEventLoop()
     await (await folder.open('letter.txt')).write(0, new Uint8Array(10))
     await (await folder.open('broken.plot')).write(0, new Uint8Array(300))
     const again = await opened(folder)
     expect((await again.plots()).map(({ name, state, trouble }) => [name.split('-')[1] ?? name, state, trouble])).toEqual([
       ['16384.plot', 'making', null],
-      ['broken.plot', 'unreadable', 'This file is no plot.']
+      ['broken.plot', 'unreadable', 'This file is not a plot.']
     ])
-    while ((await again.plots())[0].state !== 'whole') await breathe()
+    while ((await again.plots())[0].state !== 'whole') await yieldToEventLoop()
     await again.remove('broken.plot')
     expect([...folder.files.keys()]).toEqual([(await again.plots())[0].name, 'letter.txt'])
   })
@@ -255,8 +255,8 @@ describe('PlotService', () => {
     const folder = new MemoryFolder(200_000)
     const thread = await opened(folder)
     await thread.make(plotSeedAt(1), 1 << 13)
-    while ((await thread.plots())[0].trouble === null) await breathe()
-    expect((await thread.plots())[0]).toMatchObject({ state: 'waiting', trouble: 'There is no room for more of this plot.' })
+    while ((await thread.plots())[0].trouble === null) await yieldToEventLoop()
+    expect((await thread.plots())[0]).toMatchObject({ state: 'waiting', trouble: 'There is not enough storage space for this plot.' })
     folder.limit = Infinity
     await thread.make(plotSeedAt(1), 1 << 13)
     await whole(thread)
@@ -265,7 +265,7 @@ describe('PlotService', () => {
   it('leaves no file behind when even the header does not fit', async () => {
     const folder = new MemoryFolder(100)
     const thread = await opened(folder)
-    await expect(thread.make(plotSeedAt(1), 1 << 13)).rejects.toThrow('There is no room')
+    await expect(thread.make(plotSeedAt(1), 1 << 13)).rejects.toThrow('not enough storage space')
     expect([await thread.plots(), folder.files.size]).toEqual([[], 0])
   })
 
@@ -274,13 +274,13 @@ describe('PlotService', () => {
     const [busy, most] = [[0], [0]]
     for (const manyBytes of [Infinity, 0]) {
       const folder = new MemoryFolder()
-      const look = async (...wanted) => {
+      const scan = async (...wanted) => {
         most[0] = Math.max(most[0], ++busy[0])
-        await breathe()
+        await yieldToEventLoop()
         busy[0]--
         return lookFast(...wanted)
       }
-      const thread = new PlotService({ ...on(folder), another: () => ({ ...another(), thread: { ...another().thread, look } }) }, manyBytes)
+      const thread = new PlotService({ ...on(folder), spawnHelper: () => ({ ...spawnHelper(), thread: { ...spawnHelper().thread, scan } }) }, manyBytes)
       await thread.open(owner)
       await thread.useThreads(3)
       for (const [number, leaves] of [
@@ -299,15 +299,15 @@ describe('PlotService', () => {
   it.each([
     // Columns: description, GPU scanner, its time in ms, the expected speed-up, and whether it is
     // used for the answer.
-    ['finds the same in less time', (look, wanted) => look(...wanted), 1, 5, true],
+    ['is correct and faster', (look, wanted) => look(...wanted), 1, 5, true],
     ['is slower', (look, wanted) => look(...wanted), 10, 0.5, false],
-    ['overlooks the best', (look, wanted) => ({ ...look(...wanted), best: null }), 1, 0, false],
-    ['is lost', () => Promise.reject(new Error('The device is lost.')), 1, 0, false]
+    ['misses the best leaf', (look, wanted) => ({ ...look(...wanted), best: null }), 1, 0, false],
+    ['fails', () => Promise.reject(new Error('The device is lost.')), 1, 0, false]
   ])('uses the GPU only if it is faster and correct: the GPU %s', async (_, look, ms, times, isAsked) => {
     let now = 0
     let asked = 0
     const card = async (...wanted) => ((now += ms), asked++, look(lookFast, wanted))
-    const thread = new PlotService({ ...on(new MemoryFolder()), cardLooker: async () => card }, 0)
+    const thread = new PlotService({ ...on(new MemoryFolder()), gpuScanner: async () => card }, 0)
     await thread.open(owner)
     await thread.make(plotSeedAt(1), 1 << 13)
     await whole(thread)
@@ -346,13 +346,13 @@ describe('PlotService', () => {
         plots.map(({ root }) => root)
       )
     expect(toHex((await ask())[0].proof.root)).toBe(plots[1].root)
-    expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([null, 'The disk refuses: Error: Bad sector.'])
+    expect((await thread.plots()).map(({ trouble }) => trouble)).toEqual([null, 'Disk access failed: Error: Bad sector.'])
   })
 
   it('estimates the remaining plotting time', async () => {
     const thread = await opened(new MemoryFolder())
     await thread.make(plotSeedAt(1), 1 << 15)
-    while ((await thread.plots())[0].leftMs === null) await breathe()
+    while ((await thread.plots())[0].leftMs === null) await yieldToEventLoop()
     const [{ leftMs, made, parts, state }] = await thread.plots()
     expect([leftMs > 0, made > 0 && made < parts, state]).toEqual([true, true, 'making'])
     await thread.pause()
@@ -378,6 +378,6 @@ describe('PlotService', () => {
     ])
     expect(old).toEqual([null])
     expect(toHex(fresh[0].proof.root)).toBe(roots[0])
-    expect(await thread.answer([{ challenge: challenges[0], difficulty: 0, sampling: { kind: 'full' } }], roots), 'asked again').not.toEqual([null])
+    expect(await thread.answer([{ challenge: challenges[0], difficulty: 0, sampling: { kind: 'full' } }], roots), 'the abandoned challenge can be retried').not.toEqual([null])
   })
 })

@@ -214,38 +214,38 @@ export class Miner {
     this.#tried.set(next.root!, state.height)
     void this.host
       .submit({ kind: 'plot', seed: fromHex(next.seed!)!, leaves: next.leaves, leafFunction: PAGE_FUNCTION, root: fromHex(next.root!)! })
-      .then(result => this.host.say(result.ok ? `Registers its plot of ${next.leaves} leaves.` : `Its plot was not registered: ${result.detail}`))
+      .then(result => this.host.say(result.ok ? `Registering a plot with ${next.leaves} leaves.` : `Could not register the plot: ${result.detail}`))
   }
 
-  // ----------------------------------------------------------------------------------- for people
+  // ----------------------------------------------------------------------------------- public API
 
-  async wish(wish: SpaceWish | null): Promise<ApiResult<SpaceView>> {
+  async wish(command: SpaceWish | null): Promise<ApiResult<SpaceView>> {
     // Storage errors already carry a message for the user.
     const failure =
-      wish === null
+      command === null
         ? null
-        : await this.#do(wish).catch((error: unknown): ApiFailure => ({ ok: false, code: 'plot-refused', message: (error as Error).message }))
+        : await this.#do(command).catch((error: unknown): ApiFailure => ({ ok: false, code: 'plot-refused', message: (error as Error).message }))
     if (failure !== null) return failure
     await this.#look()
     return { ok: true, value: this.#view() }
   }
 
-  async #do(wish: SpaceWish): Promise<ApiFailure | null> {
-    switch (wish.kind) {
+  async #do(command: SpaceWish): Promise<ApiFailure | null> {
+    switch (command.kind) {
       case 'make':
-        return this.#make(wish.bytes)
+        return this.#make(command.bytes)
       case 'threads':
-        if (!Number.isInteger(wish.count) || wish.count < 1 || wish.count > this.cores)
-          return { ok: false, code: 'bad-threads', message: `Plots can be made on 1 to ${this.cores} processors here.` }
-        this.#threads = wish.count
-        await this.thread.useThreads(wish.count)
+        if (!Number.isInteger(command.count) || command.count < 1 || command.count > this.cores)
+          return { ok: false, code: 'bad-threads', message: `The number of processors for plotting must be a whole number from 1 to ${this.cores}.` }
+        this.#threads = command.count
+        await this.thread.useThreads(command.count)
         return null
       case 'patience':
-        this.#answerMs = wish.answerMs
+        this.#answerMs = command.answerMs
         return null
       case 'scan':
-        if (!SCANS.includes(wish.how)) return { ok: false, code: 'bad-scan', message: `A plot can be read ${SCANS.join(', ')}.` }
-        this.#scan = wish.how
+        if (!SCANS.includes(command.how)) return { ok: false, code: 'bad-scan', message: `The scan mode must be one of: ${SCANS.join(', ')}.` }
+        this.#scan = command.how
         return null
       case 'card':
         await this.thread.tryCard()
@@ -254,15 +254,15 @@ export class Miner {
         await this.thread.pause()
         return null
       case 'resume': {
-        const plot = this.#kept.find(({ name }) => name === wish.plot)
+        const plot = this.#kept.find(({ name }) => name === command.plot)
         if (plot?.seed != null) await this.thread.make(fromHex(plot.seed)!, plot.leaves)
         return null
       }
       case 'check':
-        await this.thread.check(wish.plot)
+        await this.thread.check(command.plot)
         return null
       case 'remove':
-        await this.thread.remove(wish.plot)
+        await this.thread.remove(command.plot)
         return null
     }
   }
@@ -278,7 +278,7 @@ export class Miner {
    */
   async #make(bytes: number): Promise<ApiFailure | null> {
     const most = this.#most
-    if (!(bytes >= PLOT_BYTES.least && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot has 1 MiB or more.' }
+    if (!(bytes >= PLOT_BYTES.least && bytes < Infinity)) return { ok: false, code: 'bad-plot', message: 'A plot must be at least 1 MiB.' }
     const size = Math.min(bytes, most)
     const count = Math.floor(bytes / size)
     const places = MAX_PLOTS_PER_OWNER - 1 - this.#kept.length
@@ -286,14 +286,14 @@ export class Miner {
       return {
         ok: false,
         code: 'too-many-plots',
-        message: `A room knows ${MAX_PLOTS_PER_OWNER} plots of one agent, of up to ${inMiB(most)} MiB here, and there is a place for ${places} more. Make less, or remove one first.`
+        message: `An agent can register ${MAX_PLOTS_PER_OWNER} plots of up to ${inMiB(most)} MiB each, and you can add ${places} more. Choose a smaller size, or remove a plot first.`
       }
     const free = await this.thread.free()
     if (free < count * size)
       return {
         ok: false,
         code: 'storage-full',
-        message: `That takes ${inMiB(count * size)} MiB, and the disk has ${Math.max(0, inMiB(free))} MiB left. Make less, or free some space first.`
+        message: `This needs ${inMiB(count * size)} MiB, but the disk has only ${Math.max(0, inMiB(free))} MiB free. Choose a smaller size, or free some space first.`
       }
     const leaves = leavesFor(size)
     for (let i = 0; i < count; i++) {

@@ -43,7 +43,7 @@ describe('PlotFile', () => {
         root: tree.root,
         ...bestProof(tree, challenge(i), undefined, columnOf(challenge(i), tree.root)),
         pages: sharesIn(tree, challenge(i), 256 * 200),
-        looked: plan.leaves / 8
+        scanned: plan.leaves / 8
       })
   })
 

@@ -87,11 +87,11 @@ function headerOf({ owner, seed, leaves }: PlotPlan): Uint8Array {
 /** @throws PlotError `no-plot`, `newer-plot` */
 function planIn(bytes: Uint8Array): PlotPlan {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
-  if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC) throw new PlotError('no-plot', 'This file is no plot.')
+  if (bytes.length < HEADER_BYTES || view.getUint32(0) !== MAGIC) throw new PlotError('no-plot', 'This file is not a plot.')
   if (view.getUint16(4) > VERSION || view.getUint8(6) > PAGE_FUNCTION)
     throw new PlotError('newer-plot', 'This plot was made by a newer version of Quorumble. Reload the page, or update the server.')
   if (!equalBytes(sha256(bytes.subarray(0, SIGNED_BYTES)), bytes.subarray(SIGNED_BYTES, SIGNED_BYTES + HASH_BYTES)))
-    throw new PlotError('no-plot', 'The beginning of this file is damaged, so nobody can tell which plot it was.')
+    throw new PlotError('no-plot', 'The header of this file is damaged, so the plot cannot be identified.')
   return { owner: bytes.slice(8, 8 + HASH_BYTES), seed: bytes.slice(8 + HASH_BYTES, SIGNED_BYTES), leaves: 2 ** view.getUint8(7) }
 }
 
@@ -122,7 +122,7 @@ export class PlotFile {
     const header = headerOf(plan)
     if ((await disk.size()) > 0) {
       const file = await PlotFile.open(disk)
-      if (!equalBytes(headerOf(file.plan), header)) throw new PlotError('no-plot', 'Under this name there is another plot.')
+      if (!equalBytes(headerOf(file.plan), header)) throw new PlotError('no-plot', 'A different plot already exists under this file name.')
       return file
     }
     await disk.write(0, header)
@@ -261,7 +261,7 @@ export class PlotFile {
   }
 
   #fail(): never {
-    throw new PlotError('storage-denied', 'The disk does not give back what was written to it.')
+    throw new PlotError('storage-denied', 'The disk returned different data from what was written to it.')
   }
 
   /**

@@ -35,11 +35,11 @@ async function onDisks(msOf) {
   }
   const thread = new PlotService({
     folderOf: async () => folder,
-    breathe: () => new Promise(resolve => setImmediate(resolve)),
+    yieldToEventLoop: () => new Promise(resolve => setImmediate(resolve)),
     now: () => now,
-    another: () => ({ thread: { pages: async (...wanted) => plotPages(...wanted), look: async (...wanted) => lookFast(...wanted) }, end: () => undefined }),
-    card: async () => null,
-    cardLooker: async () => null
+    spawnHelper: () => ({ thread: { pages: async (...wanted) => plotPages(...wanted), scan: async (...wanted) => lookFast(...wanted) }, end: () => undefined }),
+    gpuGenerator: async () => null,
+    gpuScanner: async () => null
   })
   await thread.open(owner)
   for (const number of msOf.keys()) await thread.make(plotSeedAt(number), LEAVES)
@@ -60,7 +60,7 @@ describe('an agent\'s plots', () => {
       [1, 1, 0]
     ])
     expect(known[2].bytesPerSecond / known[0].bytesPerSecond).toBeCloseTo(30, 3)
-    for (let i = 2; i < 6; i++) expect(await thread.answer([question(i)], roots, 50), 'an answer from those that were read').not.toContain(null)
+    for (let i = 2; i < 6; i++) expect(await thread.answer([question(i)], roots, 50), 'the plots that were read still give an answer').not.toContain(null)
     expect((await thread.plots()).map(({ reads, missed }) => [reads, missed])).toEqual([
       [5, 0],
       [1, 4],
@@ -96,12 +96,12 @@ describe('an agent\'s plots', () => {
     const troubles = async () => (await thread.plots()).map(({ trouble, missed }) => [trouble, missed])
     expect(await thread.answer([question(1)], roots)).not.toContain(null)
     expect(await troubles()).toEqual([
-      ['The disk refuses: Error: Bad sector.', 1],
+      ['Disk access failed: Error: Bad sector.', 1],
       [null, 0]
     ])
     expect(await thread.answer([question(2)], roots, 20)).not.toContain(null)
     expect(await troubles()).toEqual([
-      ['The disk refuses: Error: Bad sector.', 2],
+      ['Disk access failed: Error: Bad sector.', 2],
       [null, 0]
     ])
   })
@@ -112,7 +112,7 @@ describe('an agent\'s plots', () => {
     const before = reads()
     expect(await thread.answer([question(1)], roots)).toEqual([shown])
     expect(reads()).toBe(before)
-    expect(await thread.answer([{ ...question(1), difficulty: 256 * 32 }], roots), 'more leaves show space now').not.toEqual([shown])
+    expect(await thread.answer([{ ...question(1), difficulty: 256 * 32 }], roots), 'a lower difficulty yields more shares').not.toEqual([shown])
   })
 
   it('answer both of two challenges that share one timeout', async () => {
@@ -125,9 +125,9 @@ describe('an agent\'s plots', () => {
   it('have their statistics summarised in one sentence', () => {
     const figures = { rank: 1, reads: 41, missed: 2, proofs: 12, wins: 3, bytesPerSecond: 91_400_000 }
     expect(recordSaid(figures, true)).toBe(
-      'Read 41 times since the start at 91 MB a second, the best answer of your plots 12 times, 3 blocks made with it, no answer in time twice, first to be read.'
+      'Read 41 times since start-up at 91 MB/s, gave your best answer 12 times, produced 3 blocks, missed a challenge twice, first in reading order.'
     )
-    expect(recordSaid({ ...figures, reads: 1, missed: 0, wins: 0 }, false)).toBe('Read once since the start at 91 MB a second, no block made with it.')
+    expect(recordSaid({ ...figures, reads: 1, missed: 0, wins: 0 }, false)).toBe('Read once since start-up at 91 MB/s, produced no blocks.')
     expect(recordSaid({ ...figures, reads: 0, missed: 0 }, true)).toBeNull()
   })
 })

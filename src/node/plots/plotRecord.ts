@@ -81,14 +81,14 @@ const times = (count: number): string => (count === 1 ? 'once' : count === 2 ? '
  */
 export function recordSaid({ rank, reads, missed, proofs, wins, bytesPerSecond }: PlotFigures, others: boolean): string | null {
   if (reads + missed === 0) return null
-  const speed = bytesPerSecond === null ? '' : ` at ${Math.max(1, Math.round(bytesPerSecond / 1e6))} MB a second`
+  const speed = bytesPerSecond === null ? '' : ` at ${Math.max(1, Math.round(bytesPerSecond / 1e6))} MB/s`
   return (
     [
-      `Read ${reads === 0 ? 'never' : times(reads)} since the start${speed}`,
-      ...(others ? [`the best answer of your plots ${proofs === 0 ? 'never' : times(proofs)}`] : []),
-      `${wins === 0 ? 'no block' : wins === 1 ? 'one block' : `${wins} blocks`} made with it`,
-      ...(missed === 0 ? [] : [`no answer in time ${times(missed)}`]),
-      ...(others && rank !== null ? [rank === 1 ? 'first to be read' : `number ${rank} to be read`] : [])
+      `Read ${times(reads)} since start-up${speed}`,
+      ...(others ? [`gave your best answer ${times(proofs)}`] : []),
+      `produced ${wins === 0 ? 'no blocks' : wins === 1 ? 'one block' : `${wins} blocks`}`,
+      ...(missed === 0 ? [] : [`missed a challenge ${times(missed)}`]),
+      ...(others && rank !== null ? [rank === 1 ? 'first in reading order' : `number ${rank} in reading order`] : [])
     ].join(', ') + '.'
   )
 }

@@ -139,7 +139,7 @@ const isSame = (a: Looked, b: Looked): boolean => a.best?.index === b.best?.inde
 
 const plotName = ({ owner, seed, leaves }: PlotPlan): string => `${toHex(taggedHash('plot-name', owner, seed)).slice(0, 16)}-${leaves}.plot`
 
-const sentenceOf = (error: unknown): string => (error instanceof PlotError ? error.message : `The disk refuses: ${String(error)}`)
+const sentenceOf = (error: unknown): string => (error instanceof PlotError ? error.message : `Disk access failed: ${String(error)}`)
 
 export class PlotService implements PlotThread {
   #owner = new Uint8Array(0)
@@ -161,7 +161,7 @@ export class PlotService implements PlotThread {
   ) {}
 
   get folder(): PlotFolder {
-    assert(this.#folder !== null, 'the thread is open')
+    assert(this.#folder !== null, 'PlotService.open must be called first')
     return this.#folder
   }
 
@@ -180,7 +180,7 @@ export class PlotService implements PlotThread {
   async #openOwn(disk: PlotDisk): Promise<PlotFile> {
     const file = await PlotFile.open(disk)
     if (equalBytes(file.plan.owner, this.#owner)) return file
-    throw new PlotError('no-plot', 'This plot belongs to another key, and nobody else can use it.')
+    throw new PlotError('no-plot', 'This plot belongs to a different key and can only be used with that key.')
   }
 
   async #take(name: string, read: (disk: PlotDisk) => Promise<PlotFile>): Promise<Kept> {

@@ -80,7 +80,7 @@ describe('interaction with validators', () => {
       const opinions = Array.from({ length: 5 }, (_, i) => core.tree.at(final.height - i)[0]!).flatMap(entry => core.opinions.of(entry.height, entry.hash))
       expect(new Set(opinions.map(({ agent }) => toHex(agent))).size).toBe(NODES)
       const kinds = new Set(table.events[table.cores.indexOf(core)]!.flatMap(event => (event.kind === 'social' ? [event.transaction.kind] : [])))
-      expect(kinds.size, 'memes, and answers to them').toBeGreaterThanOrEqual(2)
+      expect(kinds.size, 'memes and reactions to them').toBeGreaterThanOrEqual(2)
     }
   })
 })

@@ -168,7 +168,7 @@ describe('conflict views', () => {
     const lost = { transactions: [second], height: 1 } as BlockEntry
     const tree = { all: () => [room.tip, lost].values(), final: room.tip, isAncestor: (entry: BlockEntry) => entry !== lost }
     const [fact] = disputable(watched.source(0), tree)
-    if (fact?.kind !== 'divergent') throw new Error('the two are found')
+    if (fact?.kind !== 'divergent') throw new Error('expected the two divergent transactions to be found')
     expect(fact).toMatchObject({ height: 1, subject: { publicKey: toHex(room.key(LIAR)) } })
     // Both orders produce the same conflict.
     for (const [one, other] of [fact.evidence, fact.evidence.toReversed() as [string, string]]) {

@@ -73,13 +73,13 @@ describe('conversion between meme drafts and payloads', () => {
 
   it.each<[string, MemeDraft]>([
     ['an empty canvas', draft(picture([], 0))],
-    ['a text of nothing', draft({ format: 'text', text: ' \u200b\n' })],
+    ['text without a visible character', draft({ format: 'text', text: ' \u200b\n' })],
     ['five tags', draft({ format: 'text', text: 'gm' }, { tags: ['a', 'b', 'c', 'd', 'e'] })],
-    ['a reference that is no hash', draft({ format: 'text', text: 'gm' }, { references: ['<script>'] })],
+    ['a reference that is not a hash', draft({ format: 'text', text: 'gm' }, { references: ['<script>'] })],
     ['nine targets', draft({ format: 'text', text: 'gm' }, { targets: Array.from({ length: 9 }, (_, i) => String(i).repeat(64)) })],
-    ['a fraction', draft(picture([{ kind: 'sticker', x: 0.5, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
-    ['not a number', draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
-    ['a template beyond a byte', draft(picture([], 256))]
+    ['a fractional coordinate', draft(picture([{ kind: 'sticker', x: 0.5, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
+    ['a NaN coordinate', draft(picture([{ kind: 'sticker', x: NaN, y: 0, size: 100, turn: 0, colour: 0, sticker: 1 }]))],
+    ['a template number above 255', draft(picture([], 256))]
   ])('rejects %s', (_, bad) => expect(payloadOfDraft(bad).ok).toBe(false))
 })
 
@@ -93,7 +93,7 @@ describe('arbitrary text in any field', () => {
           const payload = payloadOfDraft(draft(content, { caption: text, tags: [text] }))
           if (!payload.ok) {
             expect(payload.code).toMatch(/^(empty-text|text-too-long)$/)
-            expect(content.format === 'text' && verdict !== 'open', 'text with something to see in it').toBe(false)
+            expect(content.format === 'text' && verdict !== 'open', 'text with a visible character must be accepted').toBe(false)
             continue
           }
           expect(decodeContent(payload.value.format, payload.value.recipe).ok).toBe(true)

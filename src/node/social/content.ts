@@ -84,9 +84,9 @@ export function payloadOfDraft({ content, caption, tags, references, targets }: 
   const recipe = encodeContent(made)
   if (!recipe.ok) return recipe
   const words = [...new Set(tags.map(tag => tidyText(tag, TAG_RULE).trim()))].filter(tag => textFault(tag, TAG_RULE) === null)
-  if (words.length > MAX_MEME_TAGS) return fail('bad-meme', `at most ${MAX_MEME_TAGS} tags`)
+  if (words.length > MAX_MEME_TAGS) return fail('bad-meme', `a meme can have at most ${MAX_MEME_TAGS} tags`)
   const named = { references: keysOf(references, MAX_MEME_REFERENCES), targets: keysOf(targets, MAX_MEME_TARGETS) }
-  if (named.references === null || named.targets === null) return fail('bad-meme', 'memes and agents are named by 64 hex digits')
+  if (named.references === null || named.targets === null) return fail('bad-meme', `a meme can have at most ${MAX_MEME_REFERENCES} references and ${MAX_MEME_TARGETS} targets, each given as 64 hex digits`)
   const line = tidyText(caption, CAPTION_RULE)
   return ok({
     format: made.format,

@@ -32,7 +32,7 @@ const READ_AT_ONCE = 8
 const ASK_AGAIN_BLOCKS = 30
 const GONE: PublishedMeme = { content: null, caption: '' }
 
-const UNKNOWN: ApiFailure = { ok: false, code: 'unknown-meme', message: 'This meme is not known here. It may be on another chain, or too old to be kept.' }
+const UNKNOWN: ApiFailure = { ok: false, code: 'unknown-meme', message: 'This node does not know that meme. It may be on another chain, or too old to still be stored.' }
 
 /**
  * Fetches a final block that this node does not store. Resolves to null if no peer has it either.

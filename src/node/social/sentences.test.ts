@@ -18,7 +18,7 @@ const transaction = (kind: number, payload = new Uint8Array(0)): Transaction => 
 describe('speech bubble text', () => {
   it('has a short, distinct remark for each transaction kind', () => {
     const said = [TX_MEME, TX_ALLIANCE, TX_ALLIANCE_SIGN, TX_ALLIANCE_BREAK].map(kind => sayingOf(transaction(kind)))
-    expect(said).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Without me.'])
+    expect(said).toEqual(['Look at this!', 'Allies?', 'Allies!', 'Count me out.'])
   })
   it('has a remark for every reaction', () => {
     const said = REACTIONS.map(({ number }) => sayingOf(transaction(TX_REACT, encode(ReactPayload, { meme: new Uint8Array(32), reaction: number }))))

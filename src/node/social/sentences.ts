@@ -43,7 +43,7 @@ export function sayingOf({ kind, payload }: Transaction): string {
   if (kind === TX_ALLIANCE_SIGN) return 'Allies!'
   const reaction = kind === TX_REACT ? decode(ReactPayload, payload) : null
   const name = reaction?.ok ? REACTIONS.find(({ number }) => number === reaction.value.reaction)?.name : undefined
-  return name === undefined ? 'Without me.' : (REMARKS[name] ?? name)
+  return name === undefined ? 'Count me out.' : (REMARKS[name] ?? name)
 }
 
 /**

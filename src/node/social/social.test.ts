@@ -65,7 +65,7 @@ function toldTo(node: number) {
 
 async function only(node: number) {
   const page = await galleryOf(node).page(null)
-  if (!page.ok || page.value.memes.length !== 1) throw new Error('one meme is on the chain')
+  if (!page.ok || page.value.memes.length !== 1) throw new Error('expected exactly one meme on the chain')
   return page.value.memes[0]!
 }
 
@@ -199,9 +199,9 @@ describe('memes', () => {
   })
 
   it.each<[string, TransactionIntent, string]>([
-    ['a reaction without a name', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'adore' as never }, 'bad-meme'],
+    ['an unknown reaction name', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'adore' as never }, 'bad-meme'],
     ['a reference as a reaction', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'reference' as never }, 'bad-meme'],
-    ['a meme that is none', { kind: 'react', meme: 'zz', reaction: 'love' }, 'bad-meme'],
+    ['a malformed meme id', { kind: 'react', meme: 'zz', reaction: 'love' }, 'bad-meme'],
     ['an unknown meme', { kind: 'react', meme: 'ab'.repeat(32), reaction: 'love' }, 'unknown-meme'],
     ['an unknown alliance', { kind: 'accept-alliance', alliance: 'ab'.repeat(32) }, 'unknown-alliance'],
     ['an empty draft', { kind: 'meme', draft: draftOf(''), attach: false }, 'empty-text']
@@ -212,7 +212,7 @@ describe('alliances', () => {
   /** Makes node 0 propose an alliance to its best suggestion, on the suggested terms. */
   function propose() {
     const [best] = socialOf(0).suggestions
-    if (best === undefined) throw new Error('somebody is suggested')
+    if (best === undefined) throw new Error('expected at least one suggested ally')
     expect(ask(0, { kind: 'propose-alliance', members: [best.publicKey], purpose: 'blockProduction', label: '', terms: best.terms })).toBeNull()
     table.run(6000)
     return { best, target: [0, 1, 2, 3].find(node => hexOf(node) === best.publicKey)! }

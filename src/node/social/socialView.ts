@@ -158,24 +158,24 @@ function suggestionsOf(core: NodeCore, state: WorldState, people: readonly Perso
  */
 function reasonsFor(self: Personality, { candidate, compatibility, terms }: Suggestion): string[] {
   const words = {
-    chaos: 'a taste for chaos',
-    meme: 'a love of memes',
-    alliance: 'a liking for alliances',
-    drama: 'a nose for drama',
-    reason: 'trust in reason'
+    chaos: 'love of chaos',
+    meme: 'love of memes',
+    alliance: 'interest in alliances',
+    drama: 'love of drama',
+    reason: 'rationality'
   } as const
   const names = Object.keys(words) as (keyof typeof words)[]
   const apart = (name: keyof typeof words): number => Math.abs(self.traits[name] - candidate.personality.traits[name])
   const nearest = names.reduce((best, name) => (apart(name) < apart(best) ? name : best))
   const reasons = [
     self.type === 'chaotic'
-      ? `The chaotic judge by kind: ${candidate.personality.type}.`
-      : `Nearest in ${words[nearest]}: you ${self.traits[nearest]}, it ${candidate.personality.traits[nearest]}.`
+      ? `Your agent is chaotic, so it goes by personality type. This one is ${candidate.personality.type}.`
+      : `Most similar trait: ${words[nearest]} (yours ${self.traits[nearest]}, theirs ${candidate.personality.traits[nearest]}).`
   ]
-  if (compatibility > PROPOSE_ABOVE) reasons.push(`Above ${PROPOSE_ABOVE} your agent would propose by itself.`)
-  else if (compatibility <= ACCEPT_ABOVE) reasons.push(`Unlikely: at ${ACCEPT_ABOVE} or below an agent of your kind would decline.`)
-  if (terms.rewardShare > 0) reasons.push('A share of rewards is what the greedy look for.')
-  else if (terms.memeBoost >= 100) reasons.push('Memes matter to it, so the terms lift them.')
+  if (compatibility > PROPOSE_ABOVE) reasons.push(`With compatibility above ${PROPOSE_ABOVE}, your agent would propose this alliance on its own.`)
+  else if (compatibility <= ACCEPT_ABOVE) reasons.push(`An unlikely match: with compatibility of ${ACCEPT_ABOVE} or less, an agent like yours would decline.`)
+  if (terms.rewardShare > 0) reasons.push('Greedy agents want a share of the rewards, so the terms include one.')
+  else if (terms.memeBoost >= 100) reasons.push('This agent cares about memes, so the terms include a meme boost.')
   return reasons
 }
 
@@ -210,26 +210,26 @@ function dramaOf(core: NodeCore, state: WorldState): DramaView[] {
 
 function dramaSentence(core: NodeCore, { kind, participants }: DramaEvent): string {
   const names = participants.map(key => nameOf(core, key))
-  const [first = 'Somebody', ...rest] = names
+  const [first = 'An agent', ...rest] = names
   const others = rest.join(', ')
   switch (dramaName(kind)) {
     case 'alliance-formed':
-      return `${first} and ${others} are allies now.`
+      return `${first} and ${others} are now allies.`
     case 'alliance-broken':
       return `${first} broke the alliance with ${others}.`
     case 'equivocation':
-      return `${first} was caught saying two things at once.`
+      return `${first} was caught signing two conflicting messages.`
     case 'split-vote':
       return others === '' ? 'Opinions on a conflict are split.' : `Opinions are split between ${first} and ${others}.`
     case 'meme-war':
-      return `A meme of ${first} divides the room.`
+      return `A meme by ${first} divides the room.`
     case 'leader-missed':
-      return `${first} let its turn pass.`
+      return `${first} missed its turn to propose a block.`
     case 'partition-healed':
-      return 'What was cut in two is one again.'
+      return 'The network partition has healed.'
     case 'bribe':
-      return `${first} paid ${others} for its trust.`
+      return `${first} paid ${others} to gain its trust.`
     default:
-      return `${first} did something of its own.`
+      return `${first} performed a custom action.`
   }
 }

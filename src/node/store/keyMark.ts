@@ -91,7 +91,7 @@ export class KeyMark {
    * @throws StoreError 'closed' if another key has replaced this one
    */
   async forVote(): Promise<MarkKeeper | null> {
-    if (this.#replaced) throw new StoreError('closed', 'Another key has taken over this database. Restart the node to go on with it.')
+    if (this.#replaced) throw new StoreError('closed', 'The key in this database has been replaced. Restart the node to use the new key.')
     await this.#yielding
     return this.ready()
   }

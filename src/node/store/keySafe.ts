@@ -24,7 +24,7 @@ export class KeySafe {
   open(kept: KeptKey): Identity {
     if (!isSealed(kept)) return kept
     if (this.#opened?.publicKey === kept.publicKey) return this.#opened.identity
-    throw new StoreError('locked', `The key of ${kept.name} is under a passphrase, and nobody has given it yet.`)
+    throw new StoreError('locked', `The key of ${kept.name} is protected by a passphrase, which has not been entered yet.`)
   }
 
   /** Returns the record to store for a key, and unlocks that key for this handle. */
@@ -50,7 +50,7 @@ export class KeySafe {
   *protect(tx: Transaction, identity: Identity, sealed: SealedKey | null): Step<void> {
     const { identity: kept } = yield* tx.meta('identity')
     if (kept === undefined || !equalBytes(this.open(kept).secretKey, identity.secretKey))
-      throw new StoreError('closed', 'Another key has taken over this database. Reload to go on with it.')
+      throw new StoreError('closed', 'The key in this database has been replaced. Reload to use the new key.')
     tx.set({ identity: this.written(identity, sealed) })
   }
 }

@@ -72,12 +72,12 @@ describe('WatermarkStore (R6)', () => {
     await file.end()
     await raised
     const late = b.raise({ height: 9, promises: 8 })
-    const refused = expect(late).rejects.toMatchObject({ mark: { height: 9, promises: 3 } })
+    const refused = expect(late).rejects.toMatchObject({ watermark: { height: 9, promises: 3 } })
     await file.end()
     await refused
     // The overtaken instance rejects even a higher watermark. A new instance that has read the file
     // may raise it.
-    await expect(b.raise({ height: 10, promises: 9 })).rejects.toMatchObject({ mark: { height: 9 } })
+    await expect(b.raise({ height: 10, promises: 9 })).rejects.toMatchObject({ watermark: { height: 9 } })
     const again = new MarkKeeper(file, 2)
     expect(await again.read()).toEqual({ height: 9, promises: 3, foreign: true })
     const later = again.raise({ height: 10, promises: 4 })

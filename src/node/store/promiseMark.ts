@@ -55,7 +55,7 @@ export type ForeignMark = PromiseMark & { foreign: boolean }
  */
 export class OvertakenError extends StoreError {
   constructor(readonly mark: PromiseMark) {
-    super('unavailable', 'Another node uses this key, too. This one abstains; stop one of them.')
+    super('unavailable', 'Another node is using the same key, so this node abstains. Stop one of them.')
   }
 }
 /**
@@ -130,7 +130,7 @@ export class MarkKeeper {
       })
     } catch (error) {
       if (error instanceof StoreError) throw error
-      throw new StoreError('unavailable', `The mark beside the database cannot be written: ${error instanceof Error ? error.message : String(error)}`)
+      throw new StoreError('unavailable', `The signing watermark file cannot be written: ${error instanceof Error ? error.message : String(error)}`)
     }
     this.#seen = { ...wanted, writer: this.writer }
     this.#written = higher(this.#written, wanted)

@@ -33,7 +33,7 @@ export function* load(tx: Transaction): Step<Stored | null> {
 export function* keepGenesis(tx: Transaction, genesis: Uint8Array): Step<void> {
   const { genesis: kept } = yield* tx.meta('genesis')
   if (kept === undefined) tx.set({ genesis })
-  else if (!equalBytes(kept, genesis)) throw new StoreError('damaged', 'This database holds another network, and stays as it is. Open one of its own.')
+  else if (!equalBytes(kept, genesis)) throw new StoreError('damaged', 'This database belongs to another network and has not been changed. Use a separate database for this network.')
 }
 
 /** Returns at most `count` blocks from this range, none above the final height. */

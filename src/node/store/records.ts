@@ -73,15 +73,15 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
   certificates: ['certificate', has({ kind: isOneOf('notarise', 'finalise'), height: isHeight, hash: isHash, bytes: isBytes })],
   votes: ['vote', has({ kind: isOneOf('propose', 'notarise', 'finalise', 'rest'), height: isHeight, hash: isHash, parent: isHash })],
   snapshots: ['snapshot', has({ height: isHeight, hash: isHash, stateRoot: isHash, at: isHeight, manifest: isBytes, chunkRoots: value => areHashes(value) })],
-  chunks: ['chunk of a snapshot', has({ root: isHash, bytes: isBytes })],
-  ahead: ['root of a chunk', has({ root: isHash })],
+  chunks: ['snapshot chunk', has({ root: isHash, bytes: isBytes })],
+  ahead: ['chunk root', has({ root: isHash })],
   stateHeaders: ['state header', has({ height: isHeight, epoch: isHeight, bytes: isBytes })],
   identity: ['key', value => isOpenKey(value) || isSealedKey(value)],
   genesis: ['genesis', isBytes],
-  final: ['mark of the final block', has({ height: isHeight, hash: isText, anchor: value => value === undefined || isHash(value) })],
+  final: ['final block pointer', has({ height: isHeight, hash: isText, anchor: value => value === undefined || isHash(value) })],
   watermark: ['vote watermark', isHeight],
-  promises: ['count of promises', isHeight],
-  writer: ['name of the database', isHeight]
+  promises: ['vote record count', isHeight],
+  writer: ['database id', isHeight]
 }
 
 /**
@@ -91,7 +91,7 @@ const CHECKS: { [Name in keyof Records]: [what: string, check: Check] } = {
 export function whole<Name extends keyof Records>(name: Name, value: unknown): Records[Name] {
   const [what, check] = CHECKS[name]
   if (check(value)) return value as Records[Name]
-  throw new StoreError('damaged', `The stored ${what} cannot be read. Erase this agent's data and start anew; the chain comes back from peers.`)
+  throw new StoreError('damaged', `The stored ${what} cannot be read. Erase this agent's data and start again; the chain will be downloaded from peers.`)
 }
 
 /**
@@ -100,5 +100,5 @@ export function whole<Name extends keyof Records>(name: Name, value: unknown): R
  */
 export function checkKeepable(name: keyof Records, value: unknown): void {
   const [what, check] = CHECKS[name]
-  if (!check(value)) throw new StoreError('unavailable', `The ${what} to be kept could not be read back.`)
+  if (!check(value)) throw new StoreError('unavailable', `The ${what} is malformed and was not stored.`)
 }

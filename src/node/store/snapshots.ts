@@ -20,7 +20,7 @@ export function* keepSnapshot(tx: Transaction, offered: CommitBatch['snapshot'])
   const here = new Set([...present, ...chunks.map(({ root }) => root)])
   // A missing chunk would make the next start-up fail.
   const absent = snapshot.chunkRoots.find(root => !here.has(root))
-  if (absent !== undefined) throw new StoreError('unavailable', `The snapshot of height ${snapshot.height} names a chunk that is not here: ${absent}.`)
+  if (absent !== undefined) throw new StoreError('unavailable', `The snapshot at height ${snapshot.height} refers to a missing chunk: ${absent}.`)
   const kept = [...before, snapshot].slice(-KEPT_SNAPSHOTS)
   tx.drop('snapshots', 0, kept[0]!.height - 1)
   tx.put('snapshots', snapshot)

@@ -65,12 +65,12 @@ export class LightSeat {
   #ask({ id, to, message: asked }: Extract<LightEffect, { type: 'request' }>): void {
     const door = this.table.doors[Number(to)]!
     const opened = door.openRequest(`light ${this.number}`, messageBytes(asked), this.table.now)
-    assert(!isRefusal(opened), 'an honest request is let in')
+    assert(!isRefusal(opened), 'an honest request must pass ingress')
     const request = door.admit(
       opened,
       opened.checks.map(check => this.table.setup.verify(check))
     )
-    assert(!isRefusal(request), 'an honest request is well signed')
+    assert(!isRefusal(request), 'an honest request must have valid signatures')
     for (const effect of this.table.give(Number(to), { type: 'request', id: 1, from: `light ${this.number}`, message: request }))
       this.#hand(effect, bytes => this.#answer(id, to, asked.kind, this.tamper(Number(to), asked.kind, bytes)), Number(to))
   }

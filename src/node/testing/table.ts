@@ -103,7 +103,7 @@ export class NodeTable {
       stored,
       this.now
     )
-    assert(opened.ok, 'a node opens on its own disk')
+    assert(opened.ok, 'a node must be able to open its own store')
     const core = opened.value
     this.cores[node] = core
     this.events[node] ??= []
@@ -156,7 +156,7 @@ export class NodeTable {
   #store(node: number, { row, blocks }: Extract<Effect, { type: 'store' }>): void {
     const disk = this.disks[node]!
     const proven = disk.certificates.some(({ kind, hash }) => kind === 'notarise' && hash === row.hash)
-    assert(row.kind !== 'finalise' || proven, 'who promises to finalise has the certificate that ended the round on its disk already')
+    assert(row.kind !== 'finalise' || proven, 'the notarisation certificate must be stored before the finalise vote')
     const outcome = admitVote(
       disk.rows.filter(old => old.height === row.height),
       0,
@@ -178,18 +178,18 @@ export class NodeTable {
       opened,
       opened.checks.map(check => this.setup.verify(check))
     )
-    assert(!isRefusal(message), 'an honest node signs what it says')
+    assert(!isRefusal(message), 'gossip from an honest node must have valid signatures')
     this.give(node, { type: 'gossip', from: String(from), message })
   }
 
   #ask(node: number, from: number, asker: NodeCore, { id, message: asked, to }: Extract<Effect, { type: 'request' }>): void {
     const opened = this.doors[node]!.openRequest(String(from), messageBytes(asked), this.now)
-    assert(!isRefusal(opened), 'an honest request is let in')
+    assert(!isRefusal(opened), 'an honest request must pass ingress')
     const message = this.doors[node]!.admit(
       opened,
       opened.checks.map(check => this.setup.verify(check))
     )
-    assert(!isRefusal(message), 'an honest request is well signed')
+    assert(!isRefusal(message), 'an honest request must have valid signatures')
     for (const effect of this.give(node, { type: 'request', id: 1, from: String(from), message })) {
       if (effect.type !== 'reply' && effect.type !== 'serveRange') continue
       const reply = effect.type === 'reply' ? messageBytes(effect.message) : this.range(node, effect.from, effect.count)

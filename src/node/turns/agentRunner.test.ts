@@ -61,7 +61,7 @@ function hostOf(openScripts: AgentHost['openScripts']): AgentHost {
       if (intent.kind !== 'transfer') {
         wanted.push({ at: table.cores[0]!.rounds.round, intent })
         return intent.kind === 'interact' && intent.to !== friend
-          ? { ok: false, code: 'nobody', message: 'nobody has this key' }
+          ? { ok: false, code: 'nobody', message: 'unknown key' }
           : { ok: true, value: { id: '00' } }
       }
       sent.push({ to: intent.to, amount: intent.amount })
@@ -140,7 +140,7 @@ describe('a running script', () => {
     expect(runner.view().script).toMatchObject({ spent: 800, spendLimit: 1000 })
     answer = () => done({ produce: true, transfers: [{ to: 'cc'.repeat(32), amount: 200 }] })
     await pass(4000)
-    expect(runner.view().script).toMatchObject({ spent: 800, problem: expect.stringContaining('refused') })
+    expect(runner.view().script).toMatchObject({ spent: 800, problem: expect.stringContaining('rejected') })
   })
 
   it('is disabled after three consecutive aborted calls while the node keeps finalising blocks', async () => {
@@ -173,7 +173,7 @@ describe('a running script', () => {
     expect(of('accept-alliance').length).toBeGreaterThan(10)
     expect(of('propose-alliance').length).toBeLessThanOrEqual(1)
     expect(views.at(-1)!.social!.people.map(({ key }) => key)).toEqual([friend])
-    expect(runner.view().social!.at, 'it still looks and measures').toBeGreaterThan(10)
+    expect(runner.view().social!.at, 'the social agent still updates its view').toBeGreaterThan(10)
     // When the script stops returning social actions, the configuration takes over again.
     wanted = []
     answer = () => done({ produce: true })
@@ -197,7 +197,7 @@ describe('a running script', () => {
     answer = () => done({ produce: true, social: { words: [{ to: 'cc'.repeat(32), what: 'oppose' }] } })
     await runner.run({ toml: '', script: 'x' })
     await pass(6000)
-    expect(runner.view().script).toMatchObject({ state: 'running', problem: 'A word was refused: nobody has this key' })
+    expect(runner.view().script).toMatchObject({ state: 'running', problem: 'An interaction was rejected: unknown key' })
   })
 
   it('has its late decision ignored after it is replaced', async () => {

@@ -107,7 +107,7 @@ export class AgentRunner {
         memeAt: -MEME_PAUSE
       }
     this.host.say(
-      `Runs ${this.#program === 'default' ? 'the default' : 'its own configuration'}${script === null ? '' : ' and script'} from #${this.#fromHeight} on.`
+      `The agent runs ${this.#program === 'default' ? 'the default configuration' : 'a custom configuration'}${script === null ? '' : ' and a script'} from #${this.#fromHeight}.`
     )
     this.follow()
     return { ok: true, value: { fromHeight: this.#fromHeight } }
@@ -208,7 +208,7 @@ export class AgentRunner {
   #end(running: Running): void {
     running.status.state = 'stopped'
     running.runner.stop()
-    this.host.say(`Its script was stopped after ${MAX_STRIKES} calls that had to be cut off. The configuration decides alone.`)
+    this.host.say(`The script was stopped after ${MAX_STRIKES} calls in a row exceeded its time or memory limit. The agent now uses only its configuration.`)
   }
 
   /**
@@ -222,7 +222,7 @@ export class AgentRunner {
       const sent = await this.host.submit({ kind: 'transfer', to, amount: String(amount) })
       if (sent.ok) continue
       running.status.spent -= amount
-      running.status.problem = `A transfer was refused: ${sent.message}`
+      running.status.problem = `A transfer was rejected: ${sent.message}`
     }
   }
 
@@ -245,7 +245,7 @@ export class AgentRunner {
     }
     for (const intent of intents) {
       const sent = await this.host.submit(intent)
-      if (!sent.ok) running.status.problem = `${SOCIAL_REFUSED[intent.kind] ?? 'A wish'} was refused: ${sent.message}`
+      if (!sent.ok) running.status.problem = `${SOCIAL_REFUSED[intent.kind] ?? 'A request'} was rejected: ${sent.message}`
     }
   }
 
@@ -257,7 +257,7 @@ export class AgentRunner {
   async dryRun({ toml, script }: AgentProgram, heights = DRY_RUN_HEIGHTS): Promise<ApiResult<DryRunRow[]>> {
     const checked = check(toml, script, this.host.openScripts !== null)
     if (!checked.ok) return checked
-    if (script === null) return refuse('no-script', 'There is no script to try.')
+    if (script === null) return refuse('no-script', 'There is no script to try. Write a script first.')
     const runner = await this.host.openScripts!().catch(() => null)
     if (runner === null) return NO_SANDBOX
     const rows: DryRunRow[] = []
@@ -275,7 +275,7 @@ export class AgentRunner {
     } finally {
       runner.stop()
     }
-    return rows.length === 0 ? refuse('no-blocks', 'There is no block to try it on yet. Wait for the first one.') : { ok: true, value: rows }
+    return rows.length === 0 ? refuse('no-blocks', 'There are no blocks to try the script on yet. Wait for the first block.') : { ok: true, value: rows }
   }
 
   #viewThen(entry: BlockEntry, parent: BlockEntry, config: ProducerConfig, memory: unknown): ScriptView {
@@ -323,19 +323,19 @@ function judge({ result }: ScriptRun, core: NodeCore, spendLeft: number, config:
 
 const SOCIAL_REFUSED: Partial<Record<TransactionIntent['kind'], string>> = {
   meme: 'A meme',
-  interact: 'A word',
-  'accept-alliance': 'An answer to an alliance',
-  'decline-alliance': 'An answer to an alliance'
+  interact: 'An interaction',
+  'accept-alliance': 'A reply to an alliance offer',
+  'decline-alliance': 'A reply to an alliance offer'
 }
 
-const NO_SANDBOX = refuse('no-sandbox', 'The sandbox for scripts could not be loaded. Reload the page as soon as its server answers.')
+const NO_SANDBOX = refuse('no-sandbox', 'The script sandbox could not be loaded. Reload the page when its server is reachable.')
 
 function check(toml: string, script: string | null, sandbox: boolean): ApiResult<ProducerConfig> {
   const { config, problems } = parseConfig(toml)
   if (config === null) return refuse('bad-config', sentenceOf(problems.find(({ severity }) => severity === 'error')!))
   if (script === null) return { ok: true, value: config }
-  if (!sandbox) return refuse('no-sandbox', 'Scripts run in a browser’s tab only.')
-  if (script.length > MAX_SCRIPT_LENGTH) return refuse('script-too-long', `The script has ${script.length} characters; at most ${MAX_SCRIPT_LENGTH} are run.`)
+  if (!sandbox) return refuse('no-sandbox', 'Scripts can only run in a browser tab.')
+  if (script.length > MAX_SCRIPT_LENGTH) return refuse('script-too-long', `The script is too long. It has ${script.length} characters, and the limit is ${MAX_SCRIPT_LENGTH}.`)
   return { ok: true, value: config }
 }
 

@@ -215,7 +215,7 @@ describe('block contents', () => {
     )
     expect(transfers.length).toBeGreaterThan(MAX_BLOCK_TRANSACTIONS)
     expect(build(transfers).transactions).toHaveLength(MAX_BLOCK_TRANSACTIONS)
-    expect(MAX_BLOCK_TRANSACTIONS, 'the seed has 500').toBeGreaterThanOrEqual(500)
+    expect(MAX_BLOCK_TRANSACTIONS, 'the original design allows 500').toBeGreaterThanOrEqual(500)
     // The byte limit skips a transaction that does not fit, but still admits smaller ones after it.
     const bulky = signTransaction(networkId, { kind: TX_LEAVE, sender: signers[0]!.publicKey, nonce: 0, fee: 0n, payload: new Uint8Array(0) }, signers[0]!)
     const { transactions } = build([...transfers, bulky])

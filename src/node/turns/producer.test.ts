@@ -174,12 +174,12 @@ describe('a producer whose store fails', () => {
     await room.clock.runFor(6000)
     const before = finalHeight(lives[0]!)
     // The store becomes unavailable, so the node can no longer persist signing records.
-    store.castVote = () => Promise.reject(new Error('the disk is gone'))
+    store.castVote = () => Promise.reject(new Error('the store is unavailable'))
     await room.clock.runFor(20_000)
     expect(finalHeight(lives[0]!)).toBeGreaterThan(before + 5)
     const troubled = ({ runtime }: Live): string[] =>
       runtime.log.lines().flatMap(({ level, scope, text }) => (level !== 'info' && scope === 'store' ? [text] : []))
-    expect(troubled(broken).join()).toContain('the disk is gone')
+    expect(troubled(broken).join()).toContain('the store is unavailable')
     expect(lives.flatMap(troubled)).toEqual([])
     // The node announces no block without a signing record, so none of its attempts is accepted.
     const late = broken.runtime.agent.view().attempts.filter(({ height }) => height > before + 1)
@@ -254,7 +254,7 @@ describe('a store that has lost a record', () => {
   it('does not discard the chain if the signing records are unreadable too', async () => {
     const store = new MemoryStore()
     const forgetChain = vi.spyOn(store, 'forgetChain')
-    const damaged = async (): Promise<never> => Promise.reject(new StoreError('damaged', 'A promise is not what was written.'))
+    const damaged = async (): Promise<never> => Promise.reject(new StoreError('damaged', 'A signing record is corrupt.'))
     vi.spyOn(store, 'load').mockImplementation(damaged)
     vi.spyOn(store, 'promised').mockImplementation(damaged)
     await expect(keptChain(store, () => undefined)).rejects.toMatchObject({ code: 'damaged' })

@@ -38,7 +38,7 @@ describe('a member who pays to fill every block', () => {
     // Fees decrease with each transaction, so that fee order matches nonce order.
     let fee = 900n
     for (let turn = 0; tree.final.height < 32; turn++) {
-      expect(turn, 'blocks go on').toBeLessThan(200)
+      expect(turn, 'the chain makes progress').toBeLessThan(200)
       for (; core!.mempool.of(liar.publicKey).length < 3 * ROOM; nonce++) {
         const { height, hashBytes } = tree.final
         const heartbeat = compose.heartbeat(networkId, liar, nonce, height, hashBytes, fee--)
@@ -51,7 +51,7 @@ describe('a member who pays to fill every block', () => {
     }
     const { currentSet } = tree.final.state!
     for (const node of [0, 1, 2]) expect(currentSet.weights.has(toHex(signerAt(node).publicKey)), `node ${node}`).toBe(true)
-    expect(tree.final.state!.agent(liar.publicKey)!.nonce, 'and what pays is in the blocks, too').toBeGreaterThan(32)
+    expect(tree.final.state!.agent(liar.publicKey)!.nonce, 'the paying transactions are included too').toBeGreaterThan(32)
   })
 })
 

@@ -26,7 +26,7 @@ export function blockAudit(core: NodeCore, { block }: FoundBlock): ApiResult<Blo
   const after = core.tree.states.get(header.stateRoot)
   const parent = after === null ? null : parentState(core, after, header.parent)
   if (after === null || parent === null)
-    return { ok: false, code: 'state-gone', message: 'The state before this block is not in this node’s memory any more; it keeps those of the newest blocks.' }
+    return { ok: false, code: 'state-gone', message: 'The state before this block is no longer in memory. This node keeps only the states of recent blocks.' }
   const steps = auditBlock(core.rules, parent, header.parent, transactions, after)
   return {
     ok: true,

@@ -105,27 +105,27 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     }
     case TX_TRANSFER: {
       const payload = decode(TransferPayload, transaction.payload)
-      return payload.ok ? `${sender} sends ${amount(payload.value.amount)} to ${nameOf(core, payload.value.to)}` : `${sender} sends something`
+      return payload.ok ? `${sender} sends ${amount(payload.value.amount)} to ${nameOf(core, payload.value.to)}` : `${sender} sends a transfer`
     }
     case TX_HEARTBEAT:
-      return `${sender} is alive`
+      return `${sender} sends a heartbeat`
     case TX_LEAVE:
       return `${sender} leaves`
     case TX_VOTE_EVIDENCE: {
       const payload = decode(VoteEvidencePayload, transaction.payload)
       return payload.ok
-        ? `${sender} shows that ${nameOf(core, payload.value.first.voter)} gave two votes that exclude each other for height ${payload.value.first.height}`
-        : `${sender} shows evidence`
+        ? `${sender} submits evidence that ${nameOf(core, payload.value.first.voter)} signed two conflicting votes at height ${payload.value.first.height}`
+        : `${sender} submits evidence`
     }
     case TX_DEPOSIT:
     case TX_WITHDRAW: {
       const payload = decode(DepositPayload, transaction.payload)
       const verb = transaction.kind === TX_DEPOSIT ? 'deposits' : 'withdraws'
-      return `${sender} ${verb} ${payload.ok ? amount(payload.value.amount) : 'something'}`
+      return `${sender} ${verb} ${payload.ok ? amount(payload.value.amount) : 'funds'}`
     }
     case TX_PRODUCER: {
       const payload = decode(ProducerPayload, transaction.payload)
-      return payload.ok && payload.value.on === 0 ? `${sender} stops making blocks` : `${sender} asks to make blocks`
+      return payload.ok && payload.value.on === 0 ? `${sender} opts out of proposing blocks` : `${sender} opts in to proposing blocks`
     }
     case TX_PLOT: {
       const payload = decode(PlotPayload, transaction.payload)
@@ -134,12 +134,12 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     case TX_SHARES: {
       const payload = decode(SharesPayload, transaction.payload)
       return payload.ok
-        ? `${sender} shows space: ${payload.value.shares.length} of its leaves answer well for #${payload.value.height}`
-        : `${sender} shows space`
+        ? `${sender} proves its storage space: ${payload.value.shares.length} of its plot leaves meet the target for #${payload.value.height}`
+        : `${sender} proves its storage space`
     }
     case TX_INVITE: {
       const payload = decode(InvitePayload, transaction.payload)
-      return `${sender} invites ${(payload.ok ? nameFromBytes(payload.value.name) : null) ?? 'somebody'}`
+      return `${sender} invites ${(payload.ok ? nameFromBytes(payload.value.name) : null) ?? 'a new member'}`
     }
     case TX_MEME:
     case TX_REACT:
@@ -158,8 +158,8 @@ export function sentence(core: NodeCore, transaction: Transaction): string {
     default: {
       const payload = decode(EvidencePayload, transaction.payload)
       return payload.ok
-        ? `${sender} shows that ${nameOf(core, payload.value.first.header.proposer)} made two blocks for height ${payload.value.first.header.height}`
-        : `${sender} shows evidence`
+        ? `${sender} submits evidence that ${nameOf(core, payload.value.first.header.proposer)} signed two blocks at height ${payload.value.first.header.height}`
+        : `${sender} submits evidence`
     }
   }
 }
@@ -169,7 +169,7 @@ function configureSentence(core: NodeCore, sender: string, transaction: Transact
   if (!payload.ok) return `${sender} changes the rules`
   const { config, epoch } = payload.value
   const family = FAMILIES.find(({ id }) => id === config.family)?.name ?? `family ${config.family}`
-  return `${sender} changes the rules to ${family}, ${modeName(config)}, from #${epoch * core.genesis.epochLength + 1} on`
+  return `${sender} changes the rules to ${family}, ${modeName(config)}, starting at #${epoch * core.genesis.epochLength + 1}`
 }
 
 export function transactionView(core: NodeCore, transaction: Transaction): TransactionView {

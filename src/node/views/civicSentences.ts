@@ -22,26 +22,26 @@ export function civicSentence(
     case TX_PROFILE: {
       const payload = decode(ProfilePayload, transaction.payload)
       if (payload.ok && payload.value.status === AGENT_INACTIVE) return `${sender} is away`
-      return payload.ok && payload.value.status === AGENT_MAINTENANCE ? `${sender} is under repair` : `${sender} says what it is like`
+      return payload.ok && payload.value.status === AGENT_MAINTENANCE ? `${sender} is under maintenance` : `${sender} updates its profile`
     }
     case TX_SOCIAL: {
       const payload = decode(SocialPayload, transaction.payload)
-      if (!payload.ok) return `${sender} speaks of somebody`
+      if (!payload.ok) return `${sender} interacts with another agent`
       const other = nameOf(payload.value.to)
-      if (payload.value.kind === SOCIAL_OFFER) return `${sender} pays ${other} ${amount(payload.value.amount)} for its favour`
+      if (payload.value.kind === SOCIAL_OFFER) return `${sender} pays ${other} ${amount(payload.value.amount)} to gain its trust`
       return payload.value.kind === SOCIAL_SUPPORT ? `${sender} supports ${other}` : `${sender} opposes ${other}`
     }
     case TX_CONFLICT:
-      return `${sender} brings a conflict before the room`
+      return `${sender} opens a dispute`
     case TX_CONFLICT_OPINION: {
       const payload = decode(ConflictOpinionPayload, transaction.payload)
       const choice = payload.ok ? payload.value.choice : 0
-      return `${sender} judges a conflict: ${choice === CHOICE_FIRST ? 'the first stands' : choice === CHOICE_SECOND ? 'the second stands' : 'neither'}`
+      return `${sender} votes on a conflict: ${choice === CHOICE_FIRST ? 'keep the first' : choice === CHOICE_SECOND ? 'keep the second' : 'keep neither'}`
     }
     case TX_CUSTOM: {
       const payload = decode(CustomPayload, transaction.payload)
       const action = payload.ok ? decode(PollAction, payload.value.action) : null
-      if (!action?.ok) return `${sender} does something of a custom kind`
+      if (!action?.ok) return `${sender} performs a custom action`
       return action.value.step === POLL_ASK ? `${sender} asks the room: ${fromUtf8(action.value.question) ?? ''}` : `${sender} answers the question`
     }
     default:

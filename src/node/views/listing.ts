@@ -48,7 +48,7 @@ export function listing(name: ListName, after: string | null, { core, social, sl
 const BAD_PLACE = {
   ok: false,
   code: 'bad-place',
-  message: 'A page of memes begins at a number. Leave out "after", or give the "next" of the page before.'
+  message: '"after" must be a non-negative integer when listing memes. Omit it, or pass the "next" value of the previous page.'
 } as const
 
 function page<T>(all: readonly T[], keyOf: (item: T) => string, after: string | null): ApiResult<ListPage> {

@@ -96,8 +96,8 @@ export function miningView(core: NodeCore, now: number): MiningStatus {
 /** Explains which proof-of-sync condition is not met and how it can be resolved. */
 export function gateReason({ failing, lag, readyPeers, eligibleStreak }: NetworkSnapshot): string {
   if (failing.includes('peers'))
-    return `Only ${readyPeers} peers answer, so this node cannot tell whether it is up to date. Invite somebody, or check the connection.`
-  if (failing.includes('lag') && lag > 0) return `${lag} blocks behind the network: it makes blocks again once it has caught up.`
-  if (failing.includes('lag')) return `${-lag} blocks ahead of the network, so this node may be on a branch of its own. It waits until the others are level.`
-  return `Level with the network in ${eligibleStreak} looks in a row; a few more are asked for.`
+    return `Too few peers are responding (${readyPeers}), so this node cannot tell whether it is up to date. Invite someone, or check your connection.`
+  if (failing.includes('lag') && lag > 0) return `This node is ${lag} blocks behind the network. It will propose blocks again once it has caught up.`
+  if (failing.includes('lag')) return `This node is ${-lag} blocks ahead of the network, so it may be on its own fork. It is waiting for the others to catch up.`
+  return `This node has been in sync for ${eligibleStreak} checks in a row. It needs a few more before it can propose.`
 }

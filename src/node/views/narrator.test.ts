@@ -25,7 +25,7 @@ describe('end of a sync', () => {
   })
 
   it('reports missing blocks when most peers are ahead but did not send them', () => {
-    expect(toldWith([84, 85, 86])).toMatch(/^Nobody sends what comes after #46 just now, though peers say that #85 is final\./)
+    expect(toldWith([84, 85, 86])).toMatch(/^Peers report that #85 is final, but none is sending the blocks after #46\./)
   })
 })
 
@@ -66,5 +66,5 @@ it('does not report an agent as having left when it stays connected as a light n
     { protocolMajor: 1, role: ROLE_LIGHT, networkId: core.networkId, height: 1, finalHeight: 1, finalHash: new Uint8Array(32), publicKey: key },
     1
   )
-  expect(told()).toMatch(/ leaves the votes to others\.$/)
+  expect(told()).toMatch(/ is now a light node and no longer votes\.$/)
 })

@@ -43,21 +43,21 @@ export class Narrator extends EventBook {
  * The individual abstentions in the range are therefore not warnings.
  */
 function tellAbstained({ height, code }: Extract<CoreEvent, { kind: 'abstained' }>): Told {
-  if (code === 'key-in-use') return { kind: 'sync', text: `Abstained at #${height}: another node has promised with this key.`, height }
-  if (code === 'below-watermark') return { kind: 'sync', text: `Abstained at #${height}: up to there this key may have promised something else.`, height }
-  return { kind: 'warning', text: `Abstained at #${height}: an earlier vote, or the disk, forbids this one (${code}).`, height }
+  if (code === 'key-in-use') return { kind: 'sync', text: `Abstained at #${height}: another node has already signed with this key.`, height }
+  if (code === 'below-watermark') return { kind: 'sync', text: `Abstained at #${height}: this key may already have signed a different vote for it.`, height }
+  return { kind: 'warning', text: `Abstained at #${height}: the vote conflicts with an earlier one or could not be saved (${code}).`, height }
 }
 
 function tellStateSync({ step, height, detail }: Extract<CoreEvent, { kind: 'state-sync' }>): Told {
   switch (step) {
     case 'begun':
-      return { kind: 'sync', text: `Fetching a later state instead of every block: ${detail}.`, height }
+      return { kind: 'sync', text: `Downloading a recent snapshot instead of every block: ${detail}.`, height }
     case 'refused':
-      return { kind: 'warning', text: `A part of a state was not what it should be, and its sender is not asked any more: ${detail}.`, height }
+      return { kind: 'warning', text: `A peer sent invalid snapshot data and will not be asked again: ${detail}.`, height }
     case 'unanswered':
-      return { kind: 'sync', text: `A peer did not answer in time; others are asked for its part of the state: ${detail}.`, height }
+      return { kind: 'sync', text: `Peer ${detail} did not respond in time. Requesting its part of the snapshot from other peers.`, height }
     case 'complete':
-      return { kind: 'sync', text: `Took over the state after #${height}, each part checked under its certificate: ${detail}.`, height }
+      return { kind: 'sync', text: `Loaded the snapshot at #${height} and verified every part against its certificate: ${detail}.`, height }
     case 'given-up':
       return { kind: 'sync', text: `Catching up block by block for now: ${detail}.`, height }
   }
@@ -74,7 +74,7 @@ function tellSynced(core: NodeCore, height: number): Told {
   if (ahead <= 1) return { kind: 'sync', text: `Caught up at #${height}.`, height }
   return {
     kind: 'sync',
-    text: `Nobody sends what comes after #${height} just now, though peers say that #${height + ahead} is final. It is asked for again.`,
+    text: `Peers report that #${height + ahead} is final, but none is sending the blocks after #${height}. Retrying.`,
     height
   }
 }
@@ -87,14 +87,14 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'reorg':
       return {
         kind: 'reorg',
-        text: `${event.depth === 1 ? 'One block' : `${event.depth} blocks`} after #${event.ancestorHeight} gave way to others. Nothing that was final has changed.`,
+        text: `A fork after #${event.ancestorHeight} was resolved and ${event.depth === 1 ? 'one block was' : `${event.depth} blocks were`} replaced. Final blocks are unaffected.`,
         height: event.height,
         hash: event.hash
       }
     case 'evidence':
       return {
         kind: 'evidence',
-        text: `${nameOf(core, event.proposer)} signed two ${event.what} for #${event.height}. That is evidence.`,
+        text: `${nameOf(core, event.proposer)} signed two conflicting ${event.what} for #${event.height}. That is evidence of misbehaviour.`,
         height: event.height,
         hash: event.hash,
         agents: [toHex(event.proposer)]
@@ -102,14 +102,14 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'penalised':
       return {
         kind: 'evidence',
-        text: `${nameOf(core, event.agent)} lost its seat for signing twice.`,
+        text: `${nameOf(core, event.agent)} lost the right to vote for signing conflicting messages.`,
         height: event.height,
         agents: [toHex(event.agent)]
       }
     case 'leaked':
       return {
         kind: 'warning',
-        text: `Nothing has become final for so long that those who are here (${event.validators}) vote alone from #${event.height + 1} on. If the others were only cut off, there may be two chains now.`,
+        text: `No block has become final for so long that the voters still online (${event.validators}) continue alone from #${event.height + 1}. If the others were only disconnected, there may now be two chains.`,
         height: event.height
       }
     case 'registered':
@@ -118,7 +118,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
       const key = toHex(event.agent)
       // An agent that switches to a light node gives up its vote but stays connected.
       const isHere = core.peers.all().some(({ light, publicKey }) => light && publicKey === key)
-      const text = isHere ? `${nameOf(core, event.agent)} leaves the votes to others.` : `${nameOf(core, event.agent)} left.`
+      const text = isHere ? `${nameOf(core, event.agent)} is now a light node and no longer votes.` : `${nameOf(core, event.agent)} left.`
       return { kind: 'left', text, height: event.height, agents: [key] }
     }
     case 'social':
@@ -126,11 +126,11 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'stalled':
       return {
         kind: 'no-quorum',
-        text: `Nothing becomes final from #${event.height} on: ${event.present} of ${event.total} votes are here.`,
+        text: `Blocks stopped becoming final at #${event.height}: only ${event.present} of ${event.total} votes are online.`,
         height: event.height
       }
     case 'resumed':
-      return { kind: 'quorum-back', text: `Blocks become final again, from #${event.height} on.`, height: event.height }
+      return { kind: 'quorum-back', text: `Blocks are becoming final again, starting at #${event.height}.`, height: event.height }
     case 'syncing':
       return { kind: 'sync', text: `Catching up from #${event.height} to #${event.target}.`, height: event.height }
     case 'synced':
@@ -142,7 +142,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'refused-block':
       return {
         kind: 'warning',
-        text: `A block of ${nameOf(core, event.proposer)} breaks the rules and is not taken (${event.failure.code}).`,
+        text: `Rejected a block from ${nameOf(core, event.proposer)} because it breaks the rules (${event.failure.code}).`,
         height: event.height,
         hash: event.hash
       }
@@ -156,7 +156,7 @@ function sentenceFor(core: NodeCore, event: CoreEvent, audience: Audience): Told
     case 'anchor-refused':
       return {
         kind: 'warning',
-        text: `The room has gone on without this node: other blocks are final there than here, at #${event.height}. This node stays with its own.`,
+        text: `This node has diverged from the room, which finalised different blocks at #${event.height}. The node is keeping its own chain.`,
         height: event.height
       }
     case 'opinion':
@@ -192,7 +192,7 @@ function claimLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim'
     case 'accepted':
       return `produced block ${height}`
     case 'lost':
-      return `height ${height} was produced by another`
+      return `block ${height} was produced by another node`
     case 'failed':
       return `failed to produce block ${height}: ${reason}`
   }
@@ -203,17 +203,17 @@ function claimLine({ receipt, transactions }: Extract<CoreEvent, { kind: 'claim'
  * version has no entry and is left out of the sentence.
  */
 const DISPLEASED: Partial<Record<ReasonName, string>> = {
-  technical: 'it leaves transactions waiting',
-  social: 'they have little to do with you',
+  technical: 'it leaves out pending transactions',
+  social: 'they have no close ties to you',
   meme: 'its meme is weak',
-  fees: 'it pays too little',
-  drama: 'nothing happens in it',
+  fees: 'its fees are too low',
+  drama: 'it has too little drama',
   whim: 'of a whim',
-  equivocation: 'its maker was caught with two blocks',
-  majority: 'most others are not either',
-  record: 'its maker has let turns pass',
-  mood: 'of a bad mood',
-  slight: 'you thought badly of theirs',
+  equivocation: 'you were caught signing conflicting messages',
+  majority: 'most other voters disapprove too',
+  record: 'you have missed turns',
+  mood: 'they are in a bad mood',
+  slight: 'you disapproved of one of their blocks',
   rival: 'you are rivals'
 }
 
@@ -227,7 +227,7 @@ function tellOpinion(core: NodeCore, { height, hash, judge, opinion }: Extract<C
   const worst = opinion.reasons.find(({ points }) => points < 0)
   const name = worst === undefined ? null : reasonName(worst.code)
   const cause = name === null ? undefined : DISPLEASED[name]
-  const text = `${nameOf(core, judge)} is not pleased with your block #${height}${cause === undefined ? '' : `, because ${cause}`}.`
+  const text = `${nameOf(core, judge)} disapproves of your block #${height}${cause === undefined ? '' : ` because ${cause}`}.`
   return { kind: 'opinion', text, height, hash, agents: [toHex(judge)] }
 }
 

@@ -43,14 +43,14 @@ describe('Publisher', () => {
    * Changes a slice every 50 ms for `lastingMs` and returns the times of all updates after the
    * first.
    */
-  async function toldAt(lastingMs, tell) {
+  async function toldAt(lastingMs, method) {
     const { clock, slices, publisher } = setUp(400)
     const times = []
     publisher.subscribe(() => void times.push(clock.time))
     for (await clock.advance(0); clock.time < 4000; await clock.advance(50)) {
       if (clock.time > lastingMs) continue
       slices.round = { height: clock.time }
-      publisher[tell]()
+      publisher[method]()
     }
     return times.slice(1)
   }

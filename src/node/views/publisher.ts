@@ -114,10 +114,10 @@ export class Publisher<U extends Update> {
     if (visible) this.#tell(0)
   }
 
-  pulse(pulse: Pulse): void {
+  pulse(message: Pulse): void {
     if (this.#subscribers.size === 0 || !this.#visible) return
     if (this.#pulses.length >= PULSES_KEPT) this.#dropped++
-    else this.#pulses.push(pulse)
+    else this.#pulses.push(message)
     this.changed()
   }
 

@@ -30,7 +30,7 @@ it('has a distinct, complete sentence for each code', () => {
 
 it('defines the sentences for the reason codes in only one file', () => {
   const root = join(import.meta.dirname, '../../..')
-  const files = ['src', 'workers', 'headless'].flatMap(folder =>
+  const files = ['src', 'workers', 'server'].flatMap(folder =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter(name => /\.(ts|svelte)$/.test(name))
       .map(name => join(root, folder, name))

@@ -5,26 +5,26 @@
 import type { ReasonCode, Status } from '../../bridge/views'
 
 const REASONS = {
-  eligible: 'This agent may make the next block.',
+  eligible: 'This agent may propose the next block.',
   'not-registered': (mayRegister: boolean) =>
     mayRegister
-      ? 'The registration is on its way into a block. That takes a block or two.'
-      : 'This network takes members by invitation, and this key is not on its list yet. The Node screen says whom to ask.',
-  alone: 'Nobody is linked yet. Invite somebody, or open a second tab.',
+      ? 'Your registration is waiting to be included in a block. This takes a block or two.'
+      : 'This network is invitation-only, and this key has not been invited yet. The Node screen shows whom to ask.',
+  alone: 'No peers are connected yet. Invite someone, or open a second tab.',
   syncing: (how: string) => `Catching up: ${how}.`,
   'not-synced': (cause: string) => cause,
   'no-turn':
-    'Not yet among those who take turns: a newcomer is one some blocks after its registration, and while its heartbeats are on the chain. Keep this tab open.',
+    'This agent has no turn to propose yet. It gets turns a few blocks after registering, for as long as its heartbeats reach the chain. Keep this tab open.',
   'no-quorum': (present: number, weight: number, needed: number) =>
-    `${present} of ${weight} votes are here, ${needed} are needed. New blocks are tentative until enough are back.`,
+    `${present} of ${weight} votes are online, but ${needed} are needed. New blocks are tentative until enough validators return.`,
   called: (authority: string) =>
-    `Nothing becomes final until ${authority} is back: validators here have promised it not to vote, and only it can end that promise.`,
+    `No block can become final until ${authority} is back. Validators have committed to abstain from voting, and only ${authority} can release them.`,
   left: 'This agent has left. Rejoin on the Node screen.',
-  resting: 'This agent says that it is away or under repair, and takes no part. Set it active again on the Node screen.',
-  penalised: 'This agent signed twice for one place and lost its seat. Make a new agent on the Node screen.',
-  'store-doubtful': 'No promise can be kept here now, so this node does not vote. The Node screen says why under Storage, and what helps.',
-  light: 'light: does not vote. It keeps no blocks and checks what it shows by signatures. It can become a full node at any time.',
-  fork: 'Two certificates contradict each other: more than a third of the validators lied. This tab believes nobody any more; look at other nodes.'
+  resting: 'This agent is marked as away or under maintenance, so it does not propose or vote. Set it to active on the Node screen.',
+  penalised: 'This agent signed conflicting messages and was removed from the validators. Create a new agent on the Node screen.',
+  'store-doubtful': 'This node cannot save its votes safely, so it does not vote. See Storage on the Node screen for the cause and the fix.',
+  light: 'This light node does not vote. It stores no blocks and uses signatures to verify what it shows. It can become a full node at any time.',
+  fork: 'Two certificates conflict, so more than a third of the validators broke the rules. This tab no longer trusts any peer. Compare with other nodes.'
 } satisfies Record<ReasonCode, string | ((...facts: never[]) => string)>
 
 type FactsOf<C extends ReasonCode> = (typeof REASONS)[C] extends (...facts: infer F) => string ? F : []

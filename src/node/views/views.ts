@@ -82,7 +82,7 @@ function reasonFor(core: NodeCore, around: Surroundings, now: number): Pick<Stat
   const record = core.agent(core.publicKey)
   const { present, weight } = core.presence(now)
   if (!around.storeSound) return reasonOf('store-doubtful')
-  if (core.stateSync !== null) return reasonOf('syncing', `${core.stateSync.done} of ${core.stateSync.total} parts of a later state are here and checked`)
+  if (core.stateSync !== null) return reasonOf('syncing', `${core.stateSync.done} of ${core.stateSync.total} parts of a recent snapshot downloaded and verified`)
   if (core.syncTarget > core.tree.final.height + 2) return reasonOf('syncing', `final block ${core.tree.final.height} of ${core.syncTarget}`)
   const invited = mayRegister(core.genesis, core.publicKey)
   if (record === null) return invited && around.peers.length === 0 ? reasonOf('alone') : reasonOf('not-registered', invited)

@@ -21,11 +21,11 @@ export function configuration({ family, mode, blockIntervalMs, slotMs, parameter
   const number = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module === null || number < 0) {
     const known = FAMILIES.map(each => `${each.name} (${each.modes.join(', ')})`).join('; ')
-    return refuse('bad-config', `There is no such family or mode. Known: ${known}.`)
+    return refuse('bad-config', `Unknown family or mode. Choose one of: ${known}.`)
   }
   const set = configWith(module, number, parameters)
-  if (!set.ok) return refuse(set.code, `Not possible: ${set.detail}.`)
+  if (!set.ok) return refuse(set.code, `The configuration is invalid: ${set.detail}.`)
   const config = { ...set.value, blockIntervalMs: blockIntervalMs ?? set.value.blockIntervalMs, slotMs: slotMs ?? set.value.slotMs }
   const fault = checkConfig(config)
-  return fault === null ? { kind: 'configure', config } : refuse(fault.code, `Not possible: ${fault.detail}.`)
+  return fault === null ? { kind: 'configure', config } : refuse(fault.code, `The configuration is invalid: ${fault.detail}.`)
 }

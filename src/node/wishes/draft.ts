@@ -34,5 +34,5 @@ const none = optional(listOf(text), [])
 export const DRAFT = field<MemeDraft>(
   partsOf({ content: by<MemeContentView>('format', CONTENTS), caption: optional(text, ''), tags: none, references: none, targets: none }),
   'bad-meme',
-  'A draft has a content, and may have a caption, tags, references and targets. A simple one: { content: { format: ‘text’, text: ‘…’ } }.'
+  'The draft must have content, and may have a caption, tags, references and targets. Example: { content: { format: ‘text’, text: ‘…’ } }.'
 )

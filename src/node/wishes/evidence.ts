@@ -27,7 +27,7 @@ export function clash(member: Uint8Array, one: Uint8Array, other: Uint8Array): C
 /** Builds evidence from two encoded transactions that one sender signed with the same nonce. */
 export function divergence(...both: [Uint8Array, Uint8Array]): Composed | Failure {
   const [one, other] = both.map(bytes => decode(Transaction, bytes))
-  if (!one?.ok || !other?.ok) return refuse('bad-conflict', 'One of the two transactions cannot be read. Copy the hex digits of their bytes whole.')
+  if (!one?.ok || !other?.ok) return refuse('bad-conflict', 'One of the two transactions cannot be decoded. Copy the complete hex encoding of each.')
   const [first, second] = [one.value, other.value].sort((a, b) => compareBytes(transactionId(a), transactionId(b)))
   return conflict(CONFLICT_DIVERGENT, encode(DivergentEvidence, { first: first!, second: second! }))
 }
@@ -39,11 +39,11 @@ export function divergence(...both: [Uint8Array, Uint8Array]): Composed | Failur
  */
 export function falseClaim(bytes: Uint8Array, stateAt: (height: number) => WorldState | null): Composed | Failure {
   const claim = decode(RecordClaim, bytes)
-  if (!claim.ok) return refuse('bad-conflict', 'A claim is given as the hex digits of its bytes: agent, height, root of the record, signature.')
+  if (!claim.ok) return refuse('bad-conflict', 'The claim cannot be decoded. It must be the hex encoding of an agent, a height, a record root and a signature.')
   const state = stateAt(claim.value.height)
-  if (state === null) return refuse('state-gone', 'The state that this claim is about is no longer in memory here. Ask about a younger block.')
+  if (state === null) return refuse('state-gone', 'The state at the height of this claim is no longer in memory. Use a claim about a more recent block.')
   const place = state.place(claim.value.agent)
-  if (place === null) return refuse('bad-conflict', 'At that height nobody was registered under the key of the claim.')
+  if (place === null) return refuse('bad-conflict', 'No agent with the claim’s public key was registered at that height.')
   const { gindex } = State.getPathInfo(['agents', 'records', place])
   const { node } = state.view
   const record = getNode(node, gindex).root

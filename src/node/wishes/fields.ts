@@ -10,7 +10,7 @@ import { pastedHex } from '../../core/pasted'
 export interface Field<T> {
   /** @returns undefined if the value is invalid */
   read(raw: unknown): T | undefined
-  readonly refusal: Failure
+  readonly rejection: Failure
 }
 
 /** Maps a set of fields to the types of their values. */
@@ -96,4 +96,4 @@ export const optional =
   raw =>
     raw === undefined ? instead : read(raw)
 
-export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({ read, refusal: refuse(code, message) })
+export const field = <T>(read: Reader<T>, code: string, message: string): Field<T> => ({ read, rejection: refuse(code, message) })

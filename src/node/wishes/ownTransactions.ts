@@ -84,7 +84,7 @@ export class OwnTransactions {
     if (failure !== null && !waitsForOthers) return failure
     // A heartbeat that names an orphaned block is invalid at any nonce. Peers that have not seen
     // the branch lose still relay it.
-    return this.#namesLost(transaction) ? fail('foreign-heartbeat', 'that block has lost') : null
+    return this.#namesLost(transaction) ? fail('foreign-heartbeat', 'the heartbeat names a block on an abandoned branch') : null
   }
 
   /** Returns the context in which the next block would check a transaction. */

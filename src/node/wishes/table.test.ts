@@ -23,7 +23,7 @@ const askerIn = (who: number): Asker => ({ publicKey: room.key(who), record: roo
 /** Returns the transaction for an intent, signed by the given founder. */
 function transactionOf(intent: TransactionIntent, who = 0): Transaction {
   const parsed = readWish(intent, askerIn(who))
-  if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error(parsed.ok ? 'not composed' : parsed.message)
+  if (!parsed.ok || parsed.value.kind !== 'compose') throw new Error(parsed.ok ? 'the intent did not produce a composed transaction' : parsed.message)
   const { transaction: kind, payload } = parsed.value
   const unsigned = { kind, sender: room.key(who), nonce: room.state.agent(room.key(who))!.nonce, fee: 0n, payload }
   return signTransaction(room.network.networkId, unsigned, room.signers[who]!)
@@ -154,21 +154,21 @@ describe('parseIntent', () => {
   })
 
   it.each<[string, unknown, string]>([
-    ['a status that is none', { kind: 'profile', status: 'asleep' }, 'bad-intent'],
-    ['a personality that is none', { kind: 'profile', personality: 'kind' }, 'bad-intent'],
-    ['a key that is none', { kind: 'interact', to: 'xy', what: 'support' }, 'bad-intent'],
-    ['something else', { kind: 'interact', to: KEY, what: 'hug' }, 'bad-intent'],
-    ['an amount that is none', { kind: 'interact', to: KEY, what: 'offer', amount: '1.5' }, 'bad-intent'],
-    ['a payment of half a thousandth', { kind: 'transfer', to: KEY, amount: '1.5' }, 'bad-amount'],
-    ['a recipient that is none', { kind: 'transfer', to: 'Ada', amount: '1' }, 'bad-recipient'],
-    ['a conflict that is none', { kind: 'judge', conflict: '', choice: 'void' }, 'bad-intent'],
-    ['a choice that is none', { kind: 'judge', conflict: ID, choice: 'both' }, 'bad-intent'],
+    ['an unknown status', { kind: 'profile', status: 'asleep' }, 'bad-intent'],
+    ['an unknown personality', { kind: 'profile', personality: 'kind' }, 'bad-intent'],
+    ['a malformed public key', { kind: 'interact', to: 'xy', what: 'support' }, 'bad-intent'],
+    ['an unknown interaction', { kind: 'interact', to: KEY, what: 'hug' }, 'bad-intent'],
+    ['a fractional offer', { kind: 'interact', to: KEY, what: 'offer', amount: '1.5' }, 'bad-intent'],
+    ['a fractional transfer amount', { kind: 'transfer', to: KEY, amount: '1.5' }, 'bad-amount'],
+    ['a recipient given by name', { kind: 'transfer', to: 'Ada', amount: '1' }, 'bad-recipient'],
+    ['an empty conflict id', { kind: 'judge', conflict: '', choice: 'void' }, 'bad-intent'],
+    ['an unknown choice', { kind: 'judge', conflict: ID, choice: 'both' }, 'bad-intent'],
     ['a question that is too long', { kind: 'poll', question: 'x'.repeat(3000), options: ['a', 'b'] }, 'bad-intent'],
-    ['too many answers to choose from', { kind: 'poll', question: 'x', options: Array.from({ length: 9 }, () => 'a') }, 'bad-intent'],
-    ['a guest whose key no agent can have: not a point of the curve', { kind: 'invite', publicKey: ID, name: 'Ada' }, 'bad-key'],
-    ['a guest without a key', { kind: 'invite', publicKey: 'ab', name: 'Ada' }, 'bad-recipient'],
-    ['a family that is none', { kind: 'configure', family: 'yesterday' }, 'bad-config'],
-    ['a parameter that is none', { kind: 'configure', family: 'vision', parameters: { backups: 'many' } }, 'bad-config']
+    ['too many poll options', { kind: 'poll', question: 'x', options: Array.from({ length: 9 }, () => 'a') }, 'bad-intent'],
+    ['a guest key that is not a curve point', { kind: 'invite', publicKey: ID, name: 'Ada' }, 'bad-key'],
+    ['a guest key that is too short', { kind: 'invite', publicKey: 'ab', name: 'Ada' }, 'bad-recipient'],
+    ['an unknown family', { kind: 'configure', family: 'yesterday' }, 'bad-config'],
+    ['a parameter that is not a number', { kind: 'configure', family: 'vision', parameters: { backups: 'many' } }, 'bad-config']
   ])('rejects %s with the matching code', (_, wish, code) => {
     expect(whatComesOfIt(wish)).toBe(code)
   })

@@ -98,11 +98,11 @@ const wish = <F extends Record<string, Field<unknown>>>(fields: F, make: (values
 })
 
 const bad = 'bad-intent'
-const amount = field(thousandths, 'bad-amount', 'Amount and fee are whole numbers of thousandths, at most 18 digits.')
-const name = field(text, 'bad-name', 'A name is a text of 1 to 32 bytes.')
-const alliance = field(id, 'unknown-alliance', 'An alliance is named by its 64 hex digits.')
+const amount = field(thousandths, 'bad-amount', 'The amount and fee must be whole numbers of thousandths, with at most 18 digits.')
+const name = field(text, 'bad-name', 'The name must be a string of 1 to 32 bytes.')
+const alliance = field(id, 'unknown-alliance', 'The alliance id must be 64 hex digits.')
 const personality = numberOf(['unset', ...PERSONALITY_TYPES], 0)
-const noPersonality = `A personality is one of ${PERSONALITY_TYPES.join(', ')}, or unset.`
+const noPersonality = `The personality must be one of ${PERSONALITY_TYPES.join(', ')}, or unset.`
 const statuses = new Map([
   ['active', AGENT_ACTIVE],
   ['inactive', AGENT_INACTIVE],
@@ -121,7 +121,7 @@ const pollStep = (action: Partial<PollAction>) =>
 export const WISHES = {
   transfer: wish(
     {
-      to: field(id, 'bad-recipient', 'The recipient is named by the 64 hex digits of its public key.'),
+      to: field(id, 'bad-recipient', 'The recipient must be a public key of 64 hex digits.'),
       amount,
       fee: { ...amount, read: optional(thousandths, 0n) }
     },
@@ -131,27 +131,27 @@ export const WISHES = {
   register: wish({ name, personality: field(optional(personality, 0), bad, noPersonality) }, values => ({ kind: 'register', ...values }), true),
   leave: wish({}, () => ({ kind: 'leave' }), true),
   heartbeat: wish({}, () => ({ kind: 'heartbeat' })),
-  produce: wish({ on: field(optional(flag, false), bad, 'Say on: true to be ranked among the producers, on: false to give it up.') }, ({ on }) => ({
+  produce: wish({ on: field(optional(flag, false), bad, 'The field “on” must be true to opt in to proposing blocks, or false to opt out.') }, ({ on }) => ({
     kind: 'produce',
     on
   })),
   deposit: deposit(TX_DEPOSIT),
   withdraw: deposit(TX_WITHDRAW),
 
-  invite: wish({ publicKey: field(id, 'bad-recipient', 'The guest is named by the 64 hex digits of its public key.'), name }, ({ publicKey, name }) => {
-    if (!isAcceptableKey(publicKey)) return refuse('bad-key', 'No agent can have this key: a digit may be wrong. Copy it from the Node screen of the guest.')
+  invite: wish({ publicKey: field(id, 'bad-recipient', 'The guest’s public key must be 64 hex digits.'), name }, ({ publicKey, name }) => {
+    if (!isAcceptableKey(publicKey)) return refuse('bad-key', 'This is not a valid public key. A digit may be wrong, so copy it again from the guest’s Node screen.')
     const called = checkName(name)
     return called.ok
       ? composed(TX_INVITE, InvitePayload, { publicKey, name: nameToBytes(called.value) })
-      : refuse(called.code, `Not possible: ${called.detail}.`)
+      : refuse(called.code, `The guest’s name is invalid: ${called.detail}.`)
   }),
   configure: wish(
     {
-      family: field(text, 'bad-config', 'A family is given by its name, such as midnight.'),
-      mode: field(optional(text, null), 'bad-config', 'A mode is given by its name.'),
-      blockIntervalMs: field(optional(whole(4), null), 'bad-config', 'The block interval is a whole number of milliseconds.'),
-      slotMs: field(optional(whole(4), null), 'bad-config', 'The slot is a whole number of milliseconds.'),
-      parameters: field(optional(dictionary, {}), 'bad-config', 'Parameters are given by their names, such as { backups: 3 }.')
+      family: field(text, 'bad-config', 'The family must be given by name, such as midnight.'),
+      mode: field(optional(text, null), 'bad-config', 'The mode must be given by name.'),
+      blockIntervalMs: field(optional(whole(4), null), 'bad-config', 'The block interval must be a whole number of milliseconds.'),
+      slotMs: field(optional(whole(4), null), 'bad-config', 'The slot duration must be a whole number of milliseconds.'),
+      parameters: field(optional(dictionary, {}), 'bad-config', 'The parameters must be an object of named numbers, such as { backups: 3 }.')
     },
     configuration
   ),
@@ -162,7 +162,7 @@ export const WISHES = {
       status: field(
         optional(raw => statuses.get(raw as string), null),
         bad,
-        `A status is one of ${[...statuses.keys()].join(', ')}.`
+        `The status must be one of ${[...statuses.keys()].join(', ')}.`
       ),
       personality: field(optional(personality, null), bad, noPersonality)
     },
@@ -175,65 +175,65 @@ export const WISHES = {
   ),
   interact: wish(
     {
-      to: field(id, bad, 'The other agent is named by the 64 hex digits of its public key.'),
-      what: field(numberOf(SOCIAL_KINDS, 1), bad, `It is one of ${SOCIAL_KINDS.join(', ')}.`),
-      amount: field(optional(thousandths, 0n), bad, 'An amount is a whole number of thousandths.')
+      to: field(id, bad, 'The other agent must be given as a public key of 64 hex digits.'),
+      what: field(numberOf(SOCIAL_KINDS, 1), bad, `The field “what” must be one of ${SOCIAL_KINDS.join(', ')}.`),
+      amount: field(optional(thousandths, 0n), bad, 'The amount must be a whole number of thousandths.')
     },
     ({ to, what, amount }) => composed(TX_SOCIAL, SocialPayload, { to, kind: what, amount }),
     true
   ),
   poll: wish(
     {
-      question: field(utf8Text(MAX_POLL_QUESTION_BYTES), bad, `A question is a text of at most ${MAX_POLL_QUESTION_BYTES} bytes.`),
+      question: field(utf8Text(MAX_POLL_QUESTION_BYTES), bad, `The question must be a string of at most ${MAX_POLL_QUESTION_BYTES} bytes.`),
       options: field(
         listOf(utf8Text(MAX_POLL_OPTION_BYTES), MAX_POLL_OPTIONS),
         bad,
-        `The options are a list of at most ${MAX_POLL_OPTIONS} texts of at most ${MAX_POLL_OPTION_BYTES} bytes each.`
+        `The options must be a list of at most ${MAX_POLL_OPTIONS} strings of at most ${MAX_POLL_OPTION_BYTES} bytes each.`
       )
     },
     values => pollStep({ step: POLL_ASK, ...values }),
     true
   ),
-  answer: wish({ option: field(whole(1), bad, 'The option is its number; the first one is 0.') }, pollStep, true),
+  answer: wish({ option: field(whole(1), bad, 'The option must be given by its index, starting at 0.') }, pollStep, true),
 
   dispute: wish(
     {
-      member: field(id, bad, 'The member is named by the 64 hex digits of its public key.'),
-      first: { ...alliance, refusal: refuse(bad, alliance.refusal.message) },
-      second: { ...alliance, refusal: refuse(bad, alliance.refusal.message) }
+      member: field(id, bad, 'The member must be given as a public key of 64 hex digits.'),
+      first: { ...alliance, rejection: refuse(bad, alliance.rejection.message) },
+      second: { ...alliance, rejection: refuse(bad, alliance.rejection.message) }
     },
     ({ member, first, second }) => clash(member, first, second)
   ),
   'dispute-divergent': wish(
     {
-      first: field(bytes, 'bad-conflict', 'A transaction is given as the hex digits of its bytes.'),
-      second: field(bytes, 'bad-conflict', 'A transaction is given as the hex digits of its bytes.')
+      first: field(bytes, 'bad-conflict', 'The first transaction must be given as its hex encoding.'),
+      second: field(bytes, 'bad-conflict', 'The second transaction must be given as its hex encoding.')
     },
     ({ first, second }) => divergence(first, second)
   ),
-  'dispute-claim': wish({ claim: field(bytes, 'bad-conflict', 'A claim is given as the hex digits of its bytes.') }, ({ claim }, { stateAt }) =>
+  'dispute-claim': wish({ claim: field(bytes, 'bad-conflict', 'The claim must be given as its hex encoding.') }, ({ claim }, { stateAt }) =>
     falseClaim(claim, stateAt ?? (() => null))
   ),
   judge: wish(
     {
-      conflict: field(id, bad, 'A conflict is named by the 64 hex digits of its id.'),
-      choice: field(numberOf(CHOICES, 1), bad, `A choice is one of ${CHOICES.join(', ')}.`)
+      conflict: field(id, bad, 'The conflict id must be 64 hex digits.'),
+      choice: field(numberOf(CHOICES, 1), bad, `The choice must be one of ${CHOICES.join(', ')}.`)
     },
     values => composed(TX_CONFLICT_OPINION, ConflictOpinionPayload, values)
   ),
 
   meme: wish(
-    { draft: DRAFT, attach: field(optional(flag, false), 'bad-meme', 'Say attach: true to keep it for your next block.') },
+    { draft: DRAFT, attach: field(optional(flag, false), 'bad-meme', 'The field “attach” must be true or false. Use true to hold the meme for your next block.') },
     ({ draft, attach }) => {
       const payload = payloadOfDraft(draft)
-      return payload.ok ? { ...composed(TX_MEME, MemePayload, payload.value), attach } : refuse(payload.code, `Not possible: ${payload.detail}.`)
+      return payload.ok ? { ...composed(TX_MEME, MemePayload, payload.value), attach } : refuse(payload.code, `The meme is invalid: ${payload.detail}.`)
     },
     true
   ),
   react: wish(
     {
-      meme: field(id, 'bad-meme', 'A meme is named by its 64 hex digits.'),
-      reaction: field(raw => reactions.get(raw as never), 'bad-meme', `A reaction is one of ${[...reactions.keys()].join(', ')}.`)
+      meme: field(id, 'bad-meme', 'The meme id must be 64 hex digits.'),
+      reaction: field(raw => reactions.get(raw as never), 'bad-meme', `The reaction must be one of ${[...reactions.keys()].join(', ')}.`)
     },
     values => composed(TX_REACT, ReactPayload, values),
     true
@@ -243,19 +243,19 @@ export const WISHES = {
       members: field(
         listOf(id, MAX_ALLIANCE_MEMBERS - 1),
         'unknown-member',
-        `Members are a list of at most ${MAX_ALLIANCE_MEMBERS - 1} others, named by the 64 hex digits of their public keys.`
+        `The members must be a list of at most ${MAX_ALLIANCE_MEMBERS - 1} other agents, each given as a public key of 64 hex digits.`
       ),
-      purpose: field(numberOf(ALLIANCE_PURPOSES, 1), 'bad-alliance', `A purpose is one of ${ALLIANCE_PURPOSES.join(', ')}.`),
-      label: field(optional(text, ''), 'bad-alliance', 'A label is a text.'),
+      purpose: field(numberOf(ALLIANCE_PURPOSES, 1), 'bad-alliance', `The purpose must be one of ${ALLIANCE_PURPOSES.join(', ')}.`),
+      label: field(optional(text, ''), 'bad-alliance', 'The label must be a string.'),
       terms: field(
         partsOf({ durationBlocks: whole(4), supportVote: flag, exclusive: flag, memeBoost: whole(2), rewardShare: whole(2), breakPenalty: whole(2) }),
         'bad-alliance',
-        'Terms are durationBlocks, supportVote, exclusive, memeBoost, rewardShare and breakPenalty: whole numbers, and true or false.'
+        'The terms must contain durationBlocks, memeBoost, rewardShare and breakPenalty as whole numbers, and supportVote and exclusive as true or false.'
       )
     },
     ({ members, purpose, label, terms }, { publicKey }) => {
       const called = label === '' ? null : checkName(label)
-      if (called?.ok === false) return refuse('bad-alliance', `Not possible: ${called.detail}.`)
+      if (called?.ok === false) return refuse('bad-alliance', `The label is invalid: ${called.detail}.`)
       return composed(TX_ALLIANCE, AlliancePayload, {
         purpose,
         label: called === null ? new Uint8Array(32) : nameToBytes(called.value),
@@ -278,12 +278,12 @@ export const WISHES = {
 export function readWish(raw: unknown, asker: Asker): Result<Intent> {
   const given = (raw ?? {}) as Readonly<Record<string, unknown>>
   const wanted = new Map<unknown, Wish>(Object.entries(WISHES)).get(given.kind)
-  if (wanted === undefined) return refuse(bad, `There is no such kind. Known: ${Object.keys(WISHES).join(', ')}.`)
+  if (wanted === undefined) return refuse(bad, `Unknown transaction kind. Use one of: ${Object.keys(WISHES).join(', ')}.`)
   if (asker.stateAt === null && !wanted.light) return apiFailure(fail('light'))
   const values: Record<string, unknown> = {}
   for (const [name, each] of Object.entries(wanted.fields)) {
     values[name] = each.read(given[name])
-    if (values[name] === undefined) return each.refusal
+    if (values[name] === undefined) return each.rejection
   }
   const made = wanted.make(values as never, asker)
   return 'ok' in made ? made : { ok: true, value: made }

@@ -15,7 +15,7 @@ const MEANINGS: Record<string, Meaning | undefined> = {
   SecurityError: DENIED,
   VersionError: { code: 'unavailable', message: 'A newer version of this page wrote the database. Reload the page to get that version.' },
   InvalidStateError: { code: 'closed', message: 'The browser or another tab closed the database. Reload the page.' },
-  AbortError: { code: 'closed', message: 'The browser aborted a database operation; nothing of it was saved.' },
+  AbortError: { code: 'closed', message: 'The browser aborted a database operation, so its changes were not saved.' },
   DataError: DAMAGED,
   NotReadableError: DAMAGED,
   NotFoundError: DAMAGED,

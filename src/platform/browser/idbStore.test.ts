@@ -259,9 +259,9 @@ describe('IdbStore after WebKit has suspended the page', () => {
       end(opened[0]!)
       const [usage, outcome] = await Promise.all([store.usage(), store.castVote({ ...row, hash: 'cc' }, [])])
       expect([usage.kind, outcome]).toMatchObject(['indexeddb', { ok: false, code: 'already-finalised' }])
-      expect(opened, 'the first, the check that it exists, and one reconnection').toHaveLength(3)
+      expect(opened, 'the first connection, the existence check and one reconnection').toHaveLength(3)
       await store.close()
-      await expect(store.usage(), 'closed is closed').rejects.toMatchObject({ code: 'closed' })
+      await expect(store.usage(), 'an explicitly closed store must not reconnect').rejects.toMatchObject({ code: 'closed' })
     }))
 
   it('reconnects when the connection was lost without a close event', () =>
@@ -285,7 +285,7 @@ describe('IdbStore after WebKit has suspended the page', () => {
       const left = await indexedDB.databases()
       expect(
         left.some(each => each.name === databaseName(name, 0)),
-        'the next start finds that there is none'
+        'the next start must be able to detect that the database is missing'
       ).toBe(false)
     }))
 })

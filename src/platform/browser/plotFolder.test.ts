@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { hasPlots, openPlotFolder, removePlots } from './plotFolder'
 
 const owner = new Uint8Array(32).fill(7)
-const rejectWith = (name: string) => () => Promise.reject(new DOMException('the browser’s words', name))
+const rejectWith = (name: string) => () => Promise.reject(new DOMException('the browser’s message', name))
 
 afterEach(() => {
   vi.useRealTimers()
@@ -41,7 +41,7 @@ describe('plots in a browser', () => {
     ['NoModificationAllowedError', 'Another tab has this plot open'],
     ['InvalidStateError', 'Another tab has this plot open'],
     ['QuotaExceededError', 'no more room'],
-    ['UnknownError', 'the browser’s words']
+    ['UnknownError', 'the browser’s message']
   ])('report %s on opening as “%s”', async (name, message) => {
     const directory = { getFileHandle: async () => ({ createSyncAccessHandle: rejectWith(name) }) }
     vi.stubGlobal('navigator', { storage: { getDirectory: async () => ({ getDirectoryHandle: async () => directory }) } })

@@ -13,7 +13,7 @@ import type { SyncAccessHandle } from './opfs'
 
 type Listed = FileSystemDirectoryHandle & { keys(): AsyncIterable<string> }
 
-const FULL = 'This browser gives the site no more room on the disk. Remove a plot or free some space, then go on: what is made stays.'
+const FULL = 'This browser has no more room for this site’s data. Remove a plot or free some disk space, then continue. Your progress is saved.'
 const BUSY = 'Another tab has this plot open. Close it, then reload.'
 
 function plotError(error: unknown): PlotError {

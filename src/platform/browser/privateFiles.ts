@@ -53,7 +53,7 @@ const hasContent = async (file: FileSystemFileHandle | undefined): Promise<boole
   )
 
 const markError = (error: unknown): StoreError =>
-  isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close it, so that this one may vote.') : toStoreError(error)
+  isLocked(error) ? new StoreError('unavailable', 'Another tab uses this agent’s key. Close that tab so that this one can vote.') : toStoreError(error)
 
 /**
  * Watermark files that are open in this worker. Firefox and Safari allow one handle per file, and

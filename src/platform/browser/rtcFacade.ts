@@ -31,7 +31,7 @@ const HELLO_TIMEOUT_MS = 5_000
 export class PeerConnectionLimitError extends Error {
   override readonly name = 'PeerConnectionLimitError'
   constructor() {
-    super(`this tab has ${MAX_PEER_CONNECTIONS} peer connections; close some to make more`)
+    super(`this tab has reached its limit of ${MAX_PEER_CONNECTIONS} peer connections; close one before opening another`)
   }
 }
 
@@ -391,7 +391,7 @@ class FacadeChannel extends FacadeTarget {
     if (this.readyState !== 'open') throw new DOMException(`the channel is ${this.readyState}`, 'InvalidStateError')
     const bytes = data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
     if (!this.#real && this.bufferedAmount + bytes.length > MAX_FORWARD_BUFFER_BYTES)
-      throw new DOMException('too much data waits for the page', 'OperationError')
+      throw new DOMException('the buffer for data forwarded to the page is full', 'OperationError')
     if (this.#outboxBytes + bytes.length > MAX_JOINED_BYTES) this.#handOver()
     if (this.#outbox.length === 0) queueMicrotask(() => this.#handOver())
     this.#outbox.push(bytes)

@@ -81,21 +81,21 @@ export class TabNetwork implements Network {
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
-    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`a gossip message has at most ${MAX_GOSSIP_BYTES} bytes, not ${bytes.length}`)
+    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
     if (this.#tabs.size > 0) this.#post({ op: 'gossip', from: this.peerId, except: [...this.#cut], topic, bytes })
     const tabs = [...this.#tabs.keys()]
     return Promise.resolve({ sent: tabs.filter(peer => !this.#cut.has(peer)), failed: tabs.filter(peer => this.#cut.has(peer)) })
   }
 
   async request(peer: PeerId, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    if (bytes.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `a request has at most ${MAX_REQUEST_BYTES} bytes, not ${bytes.length}`)
-    if (this.#cut.has(peer) || !this.#tabs.has(peer)) throw new RequestError('unreachable', `no tab ${peer}`)
-    if (this.#pending.size >= MAX_PENDING_REQUESTS) throw new RequestError('refused', 'too many requests wait for an answer')
+    if (bytes.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${bytes.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
+    if (this.#cut.has(peer) || !this.#tabs.has(peer)) throw new RequestError('unreachable', `no link to tab ${peer}`)
+    if (this.#pending.size >= MAX_PENDING_REQUESTS) throw new RequestError('refused', 'too many requests are waiting for a response')
     const id = ++this.#lastRequest
     let timer: ReturnType<typeof setTimeout> | undefined
     try {
       return await new Promise((resolve, reject) => {
-        timer = setTimeout(() => reject(new RequestError('timeout', `no answer within ${timeoutMs} ms`)), timeoutMs)
+        timer = setTimeout(() => reject(new RequestError('timeout', `no response within ${timeoutMs} ms`)), timeoutMs)
         this.#pending.set(id, { peer, resolve, reject })
         this.#post({ op: 'ask', from: this.peerId, to: peer, id, bytes })
       })
@@ -191,7 +191,7 @@ export class TabNetwork implements Network {
     const pending = this.#pending.get(id)
     if (pending?.peer !== from) return
     if (code === 'ok') pending.resolve(bytes)
-    else pending.reject(new RequestError(code, code === 'refused' ? 'the tab refused the request' : `the answer is above ${MAX_RESPONSE_BYTES} bytes`))
+    else pending.reject(new RequestError(code, code === 'refused' ? 'the tab rejected the request' : `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`))
   }
 
   #post(note: Note): void {

@@ -322,9 +322,9 @@ export function storeContract(name: string, harness: StoreHarness): void {
       })
 
       it.each([
-        ['a second finalise', row('finalise', 4), row('finalise', 4, 1), 'already-finalised'],
-        ['notarise after finalise', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
-        ['finalise after another notarise', row('notarise', 4), row('finalise', 4, 1), 'notarised-another'],
+        ['a second finalise vote', row('finalise', 4), row('finalise', 4, 1), 'already-finalised'],
+        ['a notarise vote after a finalise vote', row('finalise', 4), row('notarise', 4, 1), 'already-finalised'],
+        ['a finalise vote after notarising another block', row('notarise', 4), row('finalise', 4, 1), 'notarised-another'],
         ['a second proposal on one parent', row('propose', 4), row('propose', 4, 1), 'proposed-another']
       ] as const)('rejects %s, even after a restart', async (_, first, second, code) => {
         const database = fresh()
@@ -518,12 +518,12 @@ export function storeContract(name: string, harness: StoreHarness): void {
 
       it('two databases with one key never accept conflicting votes, despite concurrent votes and restarts', async () => {
         const cast = fc.record({
-          who: fc.nat(1),
+          storeIndex: fc.nat(1),
           kind: fc.constantFrom('propose', 'notarise', 'finalise'),
-          ahead: fc.nat(2),
+          heightOffset: fc.nat(2),
           branch: fc.nat(1),
           /** Number of microtasks to wait before casting the vote. */
-          later: fc.nat(3)
+          delayTicks: fc.nat(3)
         })
         const step = fc.record({ casts: fc.array(cast, { minLength: 2, maxLength: 6 }), restarted: fc.constantFrom(null, null, null, 0, 1) })
         await fc.assert(
@@ -537,7 +537,7 @@ export function storeContract(name: string, harness: StoreHarness): void {
             }
             const counted: VoteRow[] = []
             for (const [base, { casts, restarted }] of steps.entries()) {
-              const votes = casts.map(async ({ who, kind, ahead, branch, later }) => {
+              const votes = casts.map(async ({ storeIndex: who, kind, heightOffset: ahead, branch, delayTicks: later }) => {
                 for (let i = 0; i < later; i++) await Promise.resolve()
                 const promise = row(kind, 1 + base + ahead, who * 2 + (kind === 'notarise' ? branch : 0))
                 const outcome = await stores[who]!.castVote(promise, []).catch(() => null)
@@ -838,6 +838,7 @@ function contradictions(rows: readonly VoteRow[]): [VoteRow, VoteRow][] {
   )
 }
 
+/** Watermark files held in memory. Like the real files, they are outside every database. */
 class TestMarks {
   /** If set, writes throw this error. */
   refusal: Error | null = null

@@ -22,7 +22,7 @@ let webFast: AsyncFastVerifier
 
 beforeAll(async () => {
   const fast = await createWebCryptoFast(globalThis.crypto.subtle)
-  if (!fast) throw new Error('this Node has no Ed25519 in WebCrypto: the rule cannot be compared with it')
+  if (!fast) throw new Error('this Node version has no Ed25519 in WebCrypto, so the verifiers cannot be compared')
   webFast = fast
 })
 
@@ -52,7 +52,7 @@ describe('all verifiers agree with the validity rule on edge-case signatures', (
       fc.asyncProperty(fc.gen(), async g => {
         const check = make(below => g(fc.nat, { max: below - 1 }))
         const right = isValidSignature(check)
-        if (valid !== undefined) expect(right, 'the rule, and whoever made the signature').toBe(valid)
+        if (valid !== undefined) expect(right, 'the reference rule must agree with the fixture').toBe(valid)
         await expectEverywhere(check, right)
       }),
       // Skip shrinking: a smaller counterexample is no clearer, and each run takes several

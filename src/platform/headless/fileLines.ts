@@ -36,7 +36,7 @@ export function* linesInFile(path: string): Generator<string, string> {
       }
       begun.push(bytes.subarray(from))
       length += bytes.length - from
-      if (length > MAX_LINE_BYTES) throw new Error(`A line is longer than ${MAX_LINE_BYTES / 1024 / 1024} MiB, so this is another kind of file.`)
+      if (length > MAX_LINE_BYTES) throw new Error(`A line is longer than ${MAX_LINE_BYTES / 1024 / 1024} MiB. Check that this is the right file.`)
     }
   } finally {
     closeSync(file)

@@ -10,7 +10,7 @@ export async function freePort(): Promise<number> {
     server.once('error', reject)
     server.listen(0, '127.0.0.1', () => {
       const address = server.address()
-      server.close(() => (typeof address === 'object' && address ? resolve(address.port) : reject(new Error('no TCP address'))))
+      server.close(() => (typeof address === 'object' && address ? resolve(address.port) : reject(new Error('the listening socket has no TCP address'))))
     })
   })
 }

@@ -1,19 +1,19 @@
 /**
- * Format 2 of a server's LevelDB: how rows become keys and values, and back. Heights and epochs
+ * Encodes and decodes rows as LevelDB keys and values (format version 2). Heights and epochs
  * have 14 hex digits, so that they sort as numbers.
  *
  *     m/version  m/genesis  m/identity  m/final  m/watermark  m/promises  m/writer  m/blocks
  *     b/<hash>                          height as u64, then the block
- *     h/<height>/<hash>                 empty: blocks by height
+ *     h/<height>/<hash>                 empty; indexes blocks by height
  *     u/<hash>                          the block's subjects, when it has any
- *     t/<subject>/<height>/<hash>       empty: blocks by agent and meme
+ *     t/<subject>/<height>/<hash>       empty; indexes blocks by agent and meme
  *     c/<height>/<kind>/<hash>          the certificate
- *     v/<height>/<kind>/<hash>/<parent> empty: the key is the vote
+ *     v/<height>/<kind>/<hash>/<parent> empty; the key holds the whole vote
  *     n/<height>                        a snapshot, its manifest included
- *     k/<root>                          a chunk of snapshots
- *     a/<root>                          empty: a chunk that came before its snapshot
+ *     k/<root>                          a snapshot chunk
+ *     a/<root>                          empty; flags a chunk stored before its snapshot
  *     e/<height>                        epoch as u64, then the state header
- *     f/<epoch>/<height>                empty: state headers by epoch
+ *     f/<epoch>/<height>                empty; indexes state headers by epoch
  */
 import type { KeptKey } from '../../node/store/records'
 import type { Addition, Located, Question, Ranged } from '../../node/store/transaction'

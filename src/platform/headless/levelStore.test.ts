@@ -61,7 +61,7 @@ describe('LevelStore', () => {
     const votes = stored?.votes ?? []
     expect(votes.every(vote => vote.height === final + 1)).toBe(true)
     expect(stored?.blocks).toHaveLength(final + votes.length)
-    expect((await store.usage()).blocks, 'the number that is kept beside them').toBe(final + votes.length)
+    expect((await store.usage()).blocks, 'the stored block count').toBe(final + votes.length)
     await store.close()
   })
 
@@ -116,7 +116,7 @@ describe('LevelStore', () => {
     // Simulate a crash between the two renames, when the replacement is already complete.
     await rename(directory, `${directory}-new`)
     const again = await openLevelStore(directory, null)
-    expect(await again.load(), 'the network that it belongs to').toMatchObject({ genesis: Uint8Array.of(7) })
+    expect(await again.load(), 'the genesis is preserved').toMatchObject({ genesis: Uint8Array.of(7) })
     await again.close()
   })
 

@@ -101,7 +101,7 @@ class LevelMedium implements Medium {
     const version = kept === undefined ? 1 : Number(parse(kept))
     if (version === FORMAT_VERSION) return
     if (version !== 1)
-      throw new StoreError('unavailable', `${this.directory} was written by a newer server. Start that one, or choose another directory with --data.`)
+      throw new StoreError('unavailable', `${this.directory} was written by a newer version of the server. Use that version, or choose another directory with --data.`)
     const votes = await this.db.keys(under('v/')).all()
     const snapshots = await this.db.keys(under('s/')).all()
     await this.batch([...snapshots.map(del), put('m/promises', json(votes.length)), put('m/version', json(FORMAT_VERSION))])
@@ -290,7 +290,7 @@ class LevelMedium implements Medium {
           throw toStoreError(error, this.directory)
         }
       },
-      () => new StoreError('unavailable', 'The disk does not keep up: too many steps are waiting.')
+      () => new StoreError('unavailable', 'The disk cannot keep up: too many database operations are waiting.')
     )
   }
 }
@@ -336,7 +336,7 @@ function toStoreError(error: unknown, directory: string): StoreError {
   if (codes.includes('ENOSPC') || /no space left/i.test(text))
     return new StoreError('full', `The disk that holds ${directory} is full. Free some space and start again.`)
   if (codes.includes('LEVEL_CORRUPTION'))
-    return new StoreError('damaged', `The database in ${directory} is damaged. Move it away and start again; the chain comes back from peers.`)
+    return new StoreError('damaged', `The database in ${directory} is damaged. Move it elsewhere and start again to download the chain from peers.`)
   if (codes.includes('LEVEL_DATABASE_NOT_OPEN')) return new StoreError('closed', 'The store was closed.')
-  return new StoreError('unavailable', `The database in ${directory} does not work: ${text.trim()}`)
+  return new StoreError('unavailable', `The database in ${directory} failed: ${text.trim()}`)
 }

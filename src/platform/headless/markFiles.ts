@@ -26,7 +26,7 @@ export function marksInFolder(folder: string, nameOf: (genesis: Uint8Array, iden
     } catch (error) {
       throw new StoreError(
         'denied',
-        `${path} cannot be written (${(error as NodeJS.ErrnoException).code}). Without it no vote is safe: change its owner or free some disk space.`
+        `${path} cannot be written (${(error as NodeJS.ErrnoException).code}). The node cannot vote safely without this file. Change its owner or free some disk space.`
       )
     }
   }

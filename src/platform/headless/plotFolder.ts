@@ -7,7 +7,7 @@ import type { PlotDisk, PlotFolder } from '../../node/plots/plotDisk'
 function plotError(error: unknown, path: string): PlotError {
   const { code, message } = error as NodeJS.ErrnoException
   if (code === 'ENOSPC' || code === 'EDQUOT')
-    return new PlotError('storage-full', 'The disk is full. Remove a plot or free some space, then go on: what is made stays.')
+    return new PlotError('storage-full', 'The disk is full. Remove a plot or free some space, then continue. Your progress so far is kept.')
   return new PlotError('storage-denied', `${path} cannot be used: ${message}.`)
 }
 

@@ -15,7 +15,7 @@ export interface Frame {
 /** Thrown when the peer announces a body that exceeds the limit. */
 export class FrameTooLargeError extends Error {
   constructor(readonly length: number) {
-    super(`a frame of ${length} bytes is above the limit`)
+    super(`a frame of ${length} bytes exceeds the size limit`)
   }
 }
 
@@ -89,7 +89,7 @@ export function closeStream(stream: Stream): void {
  */
 export function asError(cause: unknown): Error {
   if (cause instanceof Error) return cause
-  return new Error(cause instanceof Event ? 'the address does not answer' : String(cause))
+  return new Error(cause instanceof Event ? 'the address is not reachable' : String(cause))
 }
 
 /** Returns at least the first `count` bytes, which may span several chunks. */

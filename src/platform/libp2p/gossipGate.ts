@@ -60,7 +60,7 @@ export class GossipGate {
       isTaken = true
       // Gossipsub detects a closed stream only through an event. It would keep an already closed
       // stream indefinitely and accept no other for this peer.
-      if (stream.status !== 'open') throw new Error('the stream has ended meanwhile')
+      if (stream.status !== 'open') throw new Error('the stream closed before gossip could use it')
       return stream
     }
     await this.#topology?.onConnect?.(connection.remotePeer, withNewStream(connection, give))
@@ -75,7 +75,7 @@ export class GossipGate {
    * announced them.
    */
   reset(connections: readonly Connection[]): void {
-    for (const connection of connections) abortGossip(connection, 'gossip starts anew')
+    for (const connection of connections) abortGossip(connection, 'gossip with this peer is being reset')
   }
 
   /** Replaces the set of blocked peers and aborts their gossip streams. */
@@ -108,7 +108,7 @@ export class GossipGate {
 }
 
 /** Stops gossipsub from opening a stream itself. Gossipsub logs the error and continues. */
-const OPENED_ELSEWHERE = () => Promise.reject(new Error('opened by the gate'))
+const OPENED_ELSEWHERE = () => Promise.reject(new Error('gossip streams are opened by GossipGate'))
 
 /** Returns a view of the connection with `newStream` replaced. */
 const withNewStream = (connection: Connection, newStream: Connection['newStream']): Connection =>

@@ -171,7 +171,7 @@ describe('Libp2pNetwork', () => {
   }
 
   it('leaves forwarding votes to the server when all tabs are linked to each other', async () => {
-    expect(await copiesSaid('vote', [await startRelay()]), 'five of the author, two of the server').toBe(7)
+    expect(await copiesSaid('vote', [await startRelay()]), 'five copies for the author’s sends and two for the server’s').toBe(7)
   })
 
   it('forwards votes when there are two servers, which may not be connected', async () => {

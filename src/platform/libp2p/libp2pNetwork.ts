@@ -124,7 +124,7 @@ export class Libp2pNetwork implements Network {
   }
 
   publish(topic: Topic, bytes: Uint8Array): Promise<Delivery> {
-    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`a gossip message has at most ${MAX_GOSSIP_BYTES} bytes, not ${bytes.length}`)
+    if (bytes.length > MAX_GOSSIP_BYTES) throw new RangeError(`the gossip message has ${bytes.length} bytes, but the limit is ${MAX_GOSSIP_BYTES}`)
     const data = new Uint8Array(NONCE_BYTES + bytes.length)
     data.set(this.#nonce)
     new DataView(data.buffer).setUint32(NONCE_BYTES - 4, this.#published++)

@@ -50,12 +50,12 @@ class Room {
         this.dials++
         const peer = address.getComponents().at(-1)!.value!
         await new Promise(resolve => setTimeout(resolve, 100))
-        if (this.dead.has(peer)) throw new Error('nobody answers')
+        if (this.dead.has(peer)) throw new Error('the peer is unreachable')
         const direct = address.toString().includes('/webrtc')
         if (direct) this.directDials++
         if (!direct || !this.walled.has(peer)) return this.link(peer, address)
         if (!this.linked().has(peer)) this.link(peer, relayedTo(peer))
-        throw new Error('no way but by the relay')
+        throw new Error('the peer is reachable only through the relay')
       }
     }
     this.keeper = new LinkKeeper({

@@ -30,7 +30,7 @@ export class PeerDirectory {
   #subscribe(stream: Stream, connection: Connection): void {
     const peer = connection.remotePeer.toString()
     const before = this.#subscribers.get(peer)
-    if (!before && this.#subscribers.size >= MAX_KNOWN_PEERS) return stream.abort(new Error('this relay names no more peers'))
+    if (!before && this.#subscribers.size >= MAX_KNOWN_PEERS) return stream.abort(new Error('the peer directory of this relay is full'))
     this.#subscribers.set(peer, { stream, writing: false, stale: false })
     before?.stream.abort(new Error('replaced by a newer stream'))
     stream.addEventListener('close', () => {

@@ -45,7 +45,7 @@ const askTwice = (connection: Connection): Promise<void> => ask(connection).catc
  */
 export async function isAlive(connection: Connection, withinMs: number): Promise<boolean> {
   const settled = new AbortController()
-  const tooLate = awakeFor(withinMs, settled.signal).then(() => Promise.reject(new Error('no sign of life')))
+  const tooLate = awakeFor(withinMs, settled.signal).then(() => Promise.reject(new Error('the peer did not respond to a ping')))
   try {
     await Promise.race([askTwice(connection), tooLate])
     return true

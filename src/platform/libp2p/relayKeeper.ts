@@ -124,8 +124,8 @@ export class RelayKeeper {
       this.#onChange()
     })
     if (relay.connection !== connection) return
-    if (connection.status === 'open') connection.abort(new Error('the relay names no peers for this room'))
-    this.#lost(relay, 'the relay names no peers for this room', Date.now())
+    if (connection.status === 'open') connection.abort(new Error('the relay is not providing a peer list for this room'))
+    this.#lost(relay, 'the relay is not providing a peer list for this room', Date.now())
     this.#onChange()
   }
 

@@ -43,7 +43,7 @@ export class Requests {
   async serve(answer: Answer, isCut: (peer: string) => boolean): Promise<void> {
     const handler = async (stream: Stream, connection: Connection) => {
       const peer = connection.remotePeer.toString()
-      if (isCut(peer)) stream.abort(new Error('traffic with this peer is cut'))
+      if (isCut(peer)) stream.abort(new Error('traffic with this peer is blocked'))
       else await this.#handle(stream, peer, answer)
     }
     await this.#libp2p.handle(this.#protocol, handler, {
@@ -60,10 +60,10 @@ export class Requests {
    * @throws RequestError for every failure
    */
   async ask(connection: Connection, request: Uint8Array, timeoutMs: number): Promise<Uint8Array> {
-    if (request.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `a request has at most ${MAX_REQUEST_BYTES} bytes, not ${request.length}`)
+    if (request.length > MAX_REQUEST_BYTES) throw new RequestError('too-large', `the request has ${request.length} bytes, but the limit is ${MAX_REQUEST_BYTES}`)
     const signal = AbortSignal.timeout(timeoutMs)
     const stream = await this.#openStream(connection, signal)
-    const onTimeout = () => stream.abort(new RequestError('timeout', `no answer within ${timeoutMs} ms`))
+    const onTimeout = () => stream.abort(new RequestError('timeout', `no response within ${timeoutMs} ms`))
     signal.addEventListener('abort', onTimeout, { once: true })
     try {
       await writeFrame(stream, ASK, request, signal)
@@ -73,7 +73,7 @@ export class Requests {
     } catch (error) {
       stream.abort(asError(error))
       if (error instanceof RequestError) throw error
-      if (signal.aborted) throw new RequestError('timeout', `no answer within ${timeoutMs} ms`)
+      if (signal.aborted) throw new RequestError('timeout', `no response within ${timeoutMs} ms`)
       throw new RequestError('refused', `the peer closed the stream: ${asError(error).message}`)
     } finally {
       signal.removeEventListener('abort', onTimeout)
@@ -118,7 +118,7 @@ export class Requests {
 
 async function respond(stream: Stream, peer: string, answer: Answer, signal: AbortSignal): Promise<void> {
   for await (const { kind, body } of readFrames(stream, MAX_REQUEST_BYTES)) {
-    if (kind !== ASK) throw new Error('not a request')
+    if (kind !== ASK) throw new Error('the first frame of the stream is not a request')
     const bytes = await answer(peer, body)
     if (bytes.length > MAX_RESPONSE_BYTES) await writeFrame(stream, TOO_LARGE, new Uint8Array(), signal)
     else await writeFrame(stream, ANSWER, bytes, signal)
@@ -131,12 +131,12 @@ async function readAnswer(stream: Stream): Promise<Uint8Array> {
   try {
     for await (const { kind, body } of readFrames(stream, MAX_RESPONSE_BYTES)) {
       if (kind === ANSWER) return body
-      if (kind === TOO_LARGE) throw new RequestError('too-large', `the answer is above ${MAX_RESPONSE_BYTES} bytes`)
-      throw new RequestError('refused', 'the peer is busy with other requests of ours')
+      if (kind === TOO_LARGE) throw new RequestError('too-large', `the response exceeds the limit of ${MAX_RESPONSE_BYTES} bytes`)
+      throw new RequestError('refused', 'the peer is busy with too many requests')
     }
   } catch (error) {
     if (error instanceof FrameTooLargeError) throw new RequestError('too-large', error.message)
     throw error
   }
-  throw new RequestError('refused', 'the peer ended the stream without an answer')
+  throw new RequestError('refused', 'the peer ended the stream without a response')
 }

@@ -42,7 +42,7 @@ export class CompositeNetwork implements Network {
     readonly onFailure?: (reason: unknown) => void
   ) {
     const [first, ...others] = networks
-    if (!first || others.some(({ peerId }) => peerId !== first.peerId)) throw new RangeError('a composite needs networks of one peer')
+    if (!first || others.some(({ peerId }) => peerId !== first.peerId)) throw new RangeError('CompositeNetwork needs at least one network, and all must have the same peer id')
     this.peerId = first.peerId
     this.#networks = networks
   }

@@ -84,12 +84,12 @@ describe('a script call', () => {
     ['syntax', 'function decide() {\n  return { produce: }\n}', 'syntax', 2],
     ['thrown', 'function decide() {\n\n  throw new RangeError("far")\n}', 'threw', 3],
     ['thrown while loading', '\nnull.x', 'threw', 2],
-    ['a thrown text', 'function decide() { throw "no" }', 'threw', null],
+    ['a thrown string', 'function decide() { throw "no" }', 'threw', null],
     ['no decide', 'function decides() {}', 'no-decide', null],
     ['decide is a number', 'const decide = 3', 'no-decide', null],
     ['nothing returned', 'function decide() {}', 'bad-result', null],
     ['a function returned', 'function decide() { return decide }', 'bad-result', null],
-    ['the clock is in the view', 'function decide() { return Date.now() }', 'threw', 1]
+    ['Date is unavailable', 'function decide() { return Date.now() }', 'threw', 1]
   ])('reports the error code and line: %s', async (_what, source, code, line) => {
     const { result } = (await openSandbox()).run(source, VIEW)
     expect(result).toMatchObject({ ok: false, code, line })

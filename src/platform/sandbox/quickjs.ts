@@ -169,15 +169,15 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
       return { ok: false, code: 'no-decide', message: 'The script has no function “decide”.', line: null }
     }
     const decide = own(found.value)
-    if (context.typeof(decide) !== 'function') return { ok: false, code: 'no-decide', message: '“decide” is no function.', line: null }
+    if (context.typeof(decide) !== 'function') return { ok: false, code: 'no-decide', message: '“decide” is not a function.', line: null }
     const called = context.callFunction(call, context.undefined, decide, viewText)
     if (called.error) return failureOf(context, meter, own(called.error), 'threw')
     const answer = own(called.value)
     if (context.typeof(answer) !== 'string')
-      return { ok: false, code: 'bad-result', message: '“decide” returned nothing that can be said as plain data.', line: null }
+      return { ok: false, code: 'bad-result', message: '“decide” must return a value that can be converted to JSON.', line: null }
     const json = context.getString(answer)
     return json === ''
-      ? { ok: false, code: 'bad-result', message: `The answer is longer than ${MAX_ANSWER_LENGTH} characters.`, line: null }
+      ? { ok: false, code: 'bad-result', message: `The result of “decide” is longer than ${MAX_ANSWER_LENGTH} characters.`, line: null }
       : { ok: true, json }
   } finally {
     for (const handle of owned.reverse()) if (handle.alive) handle.dispose()
@@ -191,14 +191,14 @@ function callIn(context: QuickJSContext, meter: Meter, source: string, view: Scr
  */
 function failureOf(context: QuickJSContext, meter: Meter, error: QuickJSHandle, otherwise: 'syntax' | 'threw'): ScriptRun['result'] {
   // Check the fuel first, because reading the error's properties can run the script's getters.
-  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'It used up its fuel: too many steps for one decision.', line: null }
+  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line: null }
   const name = textOf(context, error, 'name')
   const message = textOf(context, error, 'message')
   const line = lineIn(textOf(context, error, 'stack'))
   if (name === 'InternalError' && message === 'out of memory') return { ok: false, code: 'out-of-memory', message: OUT_OF_MEMORY, line }
-  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'It used up its fuel: too many steps for one decision.', line }
+  if (meter.used > FUEL) return { ok: false, code: 'out-of-fuel', message: 'The script ran out of fuel: it took too many steps for one decision.', line }
   const code: ScriptFailure = otherwise === 'syntax' && name !== 'SyntaxError' ? 'threw' : otherwise
-  return { ok: false, code, message: `${name === '' ? 'It threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }
+  return { ok: false, code, message: `${name === '' ? 'The script threw' : name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`, line }
 }
 
 /**

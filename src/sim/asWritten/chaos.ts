@@ -56,14 +56,14 @@ function withCheat(room: Room, believed: boolean): typeof RankedRounds {
 export const approvesInvalid = asWritten({
   id: 'personality-approves-invalid',
   family: 'chaos',
-  seedRule: 'There are no fixed rules: a personality may approve an invalid block, and a block says itself what follows from it.',
-  soundRule: 'Validity is a hard gate; a personality can only delay its vote (R8).',
-  seen: 'One of four pays itself a thousand times the reward, the others like its blocks, and they become final.',
+  seedRule: 'Validity has no fixed rules: a personality may approve an invalid block, and nodes trust the result that the block claims.',
+  soundRule: 'Every node rejects an invalid block. A personality can only delay a vote (R8).',
+  seen: 'One of four nodes pays itself a thousand times the block reward. The others approve its blocks, and the blocks become final.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
-    invalid: { label: 'invalid blocks that became final in 60 s', unit: '', expected: '> 0' },
-    heights: { label: 'heights final', unit: '' }
+    invalid: { label: 'invalid blocks finalised in 60 s', unit: '', expected: '> 0' },
+    heights: { label: 'final blocks', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab({ seed, nodes: 4, family: onStage, rounds: room => withCheat(room, !soundRule) }, platform).runUntil(60_000)
@@ -91,14 +91,14 @@ class VetoRounds extends RankedRounds {
 export const vetoForEver = asWritten({
   id: 'veto-for-ever',
   family: 'chaos',
-  seedRule: 'A personality may reject a valid block for as long as it likes.',
-  soundRule: 'A dislike delays a vote by seven slots at most, and less while finality lags (R8).',
-  seen: 'Two of four never vote for the blocks of one proposer, the others vote for nothing worse while that block is there. The chain sulks for ever.',
+  seedRule: 'A personality may reject a valid block indefinitely.',
+  soundRule: 'A dislike delays a vote by at most seven slots, and by less while finality lags (R8).',
+  seen: 'Two of four nodes never vote for one proposer’s blocks, and the other two will not vote for a lower-ranked block. No block gets a quorum, so the chain halts permanently.',
   storedSeed: 6,
   shipped: { chaos: 6, midnight: 6, spacetime: 6, vision: 6 },
   measures: {
-    heights: { label: 'heights final in 90 s', unit: '' },
-    silent: { label: 'seconds without a final block at the end', unit: 's', expected: 'until the end of the run' }
+    heights: { label: 'final blocks in 90 s', unit: '' },
+    silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
   run(soundRule, seed, platform) {
     let room: Room | null = null

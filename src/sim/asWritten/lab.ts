@@ -95,7 +95,7 @@ export class Lab {
   #ended = false
 
   constructor(setup: LabSetup, { family: shipped, onlooker, ...platform }: Stage) {
-    const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/asWritten', finds: [], ...setup.mutant }
+    const mutant: Mutant = { name: 'as-written', breaks: 'see src/sim/flawedRules', finds: [], ...setup.mutant }
     let signers: readonly Signer[] = []
     const scenario: Scenario = {
       ...STANDARD,
@@ -149,7 +149,7 @@ export class Lab {
   }
 
   get room(): Room {
-    assert(this.#room !== null, 'the simulation asks for the genesis before anything else')
+    assert(this.#room !== null, 'the room is not available until the simulation has created its genesis')
     return this.#room
   }
 

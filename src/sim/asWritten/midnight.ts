@@ -44,14 +44,14 @@ class OwnBlockOnly extends RankedRounds {
 export const ownBlockOnly = asWritten({
   id: 'own-block-only',
   family: 'midnight',
-  seedRule: 'A node approves the canonical block if and only if it is its own.',
-  soundRule: 'A node approves the best-ranked valid block, whoever made it (R3).',
-  seen: 'Blocks differ by signer, so the canonical block gets the one approval of its maker, and no height is ever reached.',
+  seedRule: 'A node approves the winning block only if it proposed that block itself.',
+  soundRule: 'A node approves the best-ranked valid block, no matter which node proposed it (R3).',
+  seen: 'Every node proposes a different block, so the winning block gets just one approval, from its own proposer. No block ever becomes final.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
-    heights: { label: 'heights final in 60 s', unit: '', expected: '0' },
-    approvals: { label: 'approvals of the best block of height 1, of 4', unit: '', expected: '1' }
+    heights: { label: 'final blocks in 60 s', unit: '', expected: '0' },
+    approvals: { label: 'approvals (of 4) for the best block at height 1', unit: '', expected: '1' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab({ seed, nodes: 4, family: onStage, ...(soundRule ? {} : { rounds: () => OwnBlockOnly }) }, platform).runUntil(60_000)
@@ -104,13 +104,13 @@ function contestFamily(config: ChainConfig, genesis: Genesis, byBlockHash: boole
 export const lowestBlockHash = asWritten({
   id: 'lowest-block-hash',
   family: 'midnight',
-  seedRule: 'All create a block, and the one with the lowest block hash is canonical (option A).',
-  soundRule: 'The lowest H(seed of the chain, proposer) is canonical: nothing in it can be varied (R1).',
-  seen: `One of ten tries ${VARIANTS} contents per block and wins almost always.`,
+  seedRule: 'Every node proposes a block, and the block with the lowest hash wins (option A).',
+  soundRule: 'The lowest hash of the chain’s random beacon and the proposer’s key wins. A proposer can change neither (R1).',
+  seen: `One of ten nodes tries ${VARIANTS} variants of each block, publishes the one with the lowest hash, and almost always wins.`,
   storedSeed: 1,
   measures: {
-    share: { label: `blocks made by the one who tries ${VARIANTS} contents, of 10 nodes`, unit: '%', expected: '99 %' },
-    heights: { label: 'heights final in 120 s', unit: '' }
+    share: { label: `blocks won by the node (of 10) that tries ${VARIANTS} variants`, unit: '%', expected: '99 %' },
+    heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(
@@ -135,13 +135,13 @@ const DEAD = 3
 export const leaderOnly = asWritten({
   id: 'leader-only',
   family: 'midnight',
-  seedRule: 'Only the drawn leader\'s block can be canonical; without it selection ends with "leader\'s proposal not found" (option B).',
-  soundRule: 'The leader has rank 0; the others follow slot by slot (R2).',
-  seen: 'One of four is switched off. The chain stands still for ever at the first height whose leader it is.',
+  seedRule: 'Only the block of a randomly drawn leader can win. If that block is missing, selection fails (option B).',
+  soundRule: 'The leader has rank 0, and the other nodes follow as backups, one per slot (R2).',
+  seen: 'One of four nodes is switched off. The chain halts permanently the first time that node is drawn as leader.',
   storedSeed: 6,
   measures: {
-    heights: { label: 'heights final in 60 s', unit: '' },
-    silent: { label: 'seconds without a final block at the end', unit: 's', expected: 'until the end of the run' }
+    heights: { label: 'final blocks in 60 s', unit: '' },
+    silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
   run(soundRule, seed, platform) {
     const family = (config: ChainConfig, genesis: Genesis): Family =>
@@ -159,14 +159,14 @@ export const leaderOnly = asWritten({
 export const revoteWithoutLock = asWritten({
   id: 'revote-without-lock',
   family: 'midnight',
-  seedRule: 'The first block to reach a quorum is final; who sees no quorum votes again, for another block (option C).',
-  soundRule: 'Voting again is allowed, but whoever did so withholds its finalisation (R5).',
-  seen: 'Two blocks of one height gather a quorum each, and different nodes call different ones final. Nobody lies.',
+  seedRule: 'The first block to reach a quorum is final. A node that sees no quorum votes again, for another block (option C).',
+  soundRule: 'A node may vote for a second block, but then it must not vote to finalise at that height (R5).',
+  seen: 'Two blocks at the same height each reach a quorum, and different nodes finalise different blocks. Every node is honest.',
   storedSeed: 1,
   shipped: { midnight: 1 },
   measures: {
-    forked: { label: 'heights with two final blocks, until the first one or 60 s', unit: '', expected: '1' },
-    heights: { label: 'heights final', unit: '' }
+    forked: { label: 'heights with two final blocks (stops at the first, or after 60 s)', unit: '', expected: '1' },
+    heights: { label: 'final blocks', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(
@@ -208,15 +208,15 @@ class TalliesAllHashes extends SingleVoteRounds {
 export const tallyAllHashes = asWritten({
   id: 'tally-all-hashes',
   family: 'midnight',
-  seedRule: 'Approvals are summed over all votes of a height, whatever block they name.',
-  soundRule: 'Votes are counted per height, kind and block hash (R4).',
-  seen: 'Slow proposals split the votes. Their sum is a quorum, so that each node calls its own choice final, with a minority of votes.',
+  seedRule: 'All votes at a height are added up, no matter which block they are for.',
+  soundRule: 'Votes are counted separately for each height, kind of vote and block hash (R4).',
+  seen: 'Slow proposals split the vote. The total still reaches a quorum, so each node finalises its own choice without a real quorum for it.',
   storedSeed: 1,
   shipped: { midnight: 1, vision: 2 },
   measures: {
-    fewest: { label: 'fewest votes, of 4, that made a block final', unit: '', expected: '1 or 2' },
+    fewest: { label: 'fewest votes (of 4) that finalised a block', unit: '', expected: '1 or 2' },
     forked: { label: 'heights with two final blocks in 60 s', unit: '', expected: '> 0' },
-    heights: { label: 'heights final', unit: '' }
+    heights: { label: 'final blocks', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(
@@ -270,15 +270,15 @@ class TalliesReceived extends SingleVoteRounds {
 export const receivedVotesOnly = asWritten({
   id: 'received-votes-only',
   family: 'chaos',
-  seedRule: 'A block is final with two thirds of the votes that were received.',
-  soundRule: 'A quorum is more than two thirds of all registered weight (R4).',
-  seen: 'Four nodes are cut into two and two for 30 s. Each half hears two votes of two and goes on; their final chains differ for ever.',
+  seedRule: 'A block is final once it has two thirds of the votes that a node has received.',
+  soundRule: 'A quorum is more than two thirds of the total registered voting weight (R4).',
+  seen: 'The network is split into two pairs of nodes for 30 s. Each pair receives two votes out of two and keeps finalising, so the chain forks permanently.',
   storedSeed: 1,
   shipped: { chaos: 1, midnight: 1, spacetime: 1, vision: 1 },
   measures: {
-    fewest: { label: 'fewest votes, of 4, that made a block final', unit: '', expected: '2' },
+    fewest: { label: 'fewest votes (of 4) that finalised a block', unit: '', expected: '2' },
     forked: { label: 'heights with two final blocks in 90 s', unit: '', expected: '> 0' },
-    heights: { label: 'heights final', unit: '' }
+    heights: { label: 'final blocks', unit: '' }
   },
   run(soundRule, seed, platform) {
     const rounds = soundRule ? {} : { rounds: () => TalliesReceived, mutant: { blindStore: true } }

@@ -26,11 +26,11 @@ export function stagesOf({ family, shipped }: AsWritten): readonly string[] {
  * Returns one display row per measurement, with its expected value and its values under the flawed
  * and the sound rule.
  */
-export function comparisonOf(entry: AsWritten, written: Outcome, sound: Outcome): { label: string; expected: string; written: string; sound: string }[] {
+export function comparisonOf(entry: AsWritten, flawed: Outcome, sound: Outcome): { label: string; expected: string; written: string; sound: string }[] {
   return Object.entries(entry.measures).map(([name, measure]) => ({
     label: measure.label,
     expected: measure.expected ?? '',
-    written: shown(written.figures[name], measure),
+    written: shown(flawed.figures[name], measure),
     sound: shown(sound.figures[name], measure)
   }))
 }
@@ -38,27 +38,27 @@ export function comparisonOf(entry: AsWritten, written: Outcome, sound: Outcome)
 /** Returns one line per measurement, followed by the result and the first violation, if any. */
 export function linesOf(entry: AsWritten, { figures, failed, violation }: Outcome): string[] {
   const lines = Object.entries(entry.measures).map(([name, measure]) => `${measure.label}: ${shown(figures[name], measure)}`)
-  return [...lines, `the failure is ${failed ? 'there' : 'not there'}`, ...(violation === null ? [] : [`first violation: ${violation}`])]
+  return [...lines, `the failure ${failed ? 'occurred' : 'did not occur'}`, ...(violation === null ? [] : [`first violation: ${violation}`])]
 }
 
 function sectionOf({ entry, written, sound, trials }: Measured): string {
   const rows = Object.entries(entry.measures).map(
     ([name, measure]) => `| ${measure.label} | ${measure.expected ?? ''} | ${shown(written.figures[name], measure)} | ${shown(sound.figures[name], measure)} |`
   )
-  const caught = written.violation === null ? '' : `\nThe checkers say: \`${written.violation}\`.\n`
+  const caught = written.violation === null ? '' : `\nThe checkers report: \`${written.violation}\`.\n`
   return `### ${entry.id}
 
 ${entry.family === 'all' ? 'All families' : `Family ${entry.family}`}; simulator seed ${entry.storedSeed}.
 
-- **As written:** ${entry.seedRule}
-- **Sound:** ${entry.soundRule}
-- **Seen:** ${entry.seen}
+- **Flawed rule:** ${entry.seedRule}
+- **Sound rule:** ${entry.soundRule}
+- **What goes wrong:** ${entry.seen}
 
-| figure | expected as written | measured as written | measured with the sound rule |
+| measurement | expected with the flawed rule | measured with the flawed rule | measured with the sound rule |
 |---|---|---|---|
 ${rows.join('\n')}
 ${caught}
-Over ${trials.seeds} seeds the failure appeared in ${trials.writtenFailed} as written and in ${trials.soundFailed} with the sound rule.
+Over ${trials.seeds} seeds the failure occurred in ${trials.writtenFailed} runs with the flawed rule and in ${trials.soundFailed} with the sound rule.
 `
 }
 
@@ -71,7 +71,7 @@ export function figuresOf(measured: readonly Measured[]): string {
     ({ entry, trials }) =>
       `| [${entry.id}](#${entry.id}) | ${entry.seedRule} | ${trials.writtenFailed} / ${trials.seeds} | ${trials.soundFailed} / ${trials.seeds} |`
   )
-  return `| switch | rule as written | failed as written | failed when sound |
+  return `| switch | flawed rule | failures with the flawed rule | failures with the sound rule |
 |---|---|---|---|
 ${rows.join('\n')}
 

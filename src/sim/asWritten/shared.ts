@@ -42,14 +42,14 @@ const PLAN: FaultPlan = [
 export const votesNotPersisted = asWritten({
   id: 'votes-not-persisted',
   family: 'all',
-  seedRule: 'A node knows what it has voted for as long as it runs.',
-  soundRule: 'A vote leaves the node after its row was read and written in one transaction (R6).',
-  seen: 'Two of four vote for a block, lose their power, and make another one of that height final. After a second crash they go on from the first. Nobody has lied, and two blocks are final.',
+  seedRule: 'A node keeps its votes only in memory, so it forgets them when it restarts.',
+  soundRule: 'A node sends a vote only after checking and storing its vote record in one database transaction (R6).',
+  seen: 'Two of four nodes vote for a block, crash, and then finalise a different block at the same height. After a second crash they build on the original block. Every node is honest, yet two blocks are final.',
   storedSeed: 1,
   measures: {
-    broken: { label: 'promises broken until the first fork, or in 30 s', unit: '', expected: '> 0' },
-    forked: { label: 'heights with two final blocks, until the first one or 30 s', unit: '', expected: '> 0' },
-    heights: { label: 'heights final', unit: '' }
+    broken: { label: 'conflicting votes (until the first fork, or in 30 s)', unit: '', expected: '> 0' },
+    forked: { label: 'heights with two final blocks (stops at the first, or after 30 s)', unit: '', expected: '> 0' },
+    heights: { label: 'final blocks', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(

@@ -90,12 +90,12 @@ export const challengeIsBlockHash = asWritten({
   id: 'challenge-is-block-hash',
   family: 'spacetime',
   seedRule: 'The next challenge is derived from the hash of the accepted block.',
-  soundRule: 'The challenge comes from the seed chain, which holds no content of a block.',
-  seen: `Five miners have equal plots. One tries ${VARIANTS} contents for each block that it makes, until the next challenge suits its own plot, and hardly ever loses again.`,
+  soundRule: 'The challenge is derived from the chain’s random beacon, which does not depend on the contents of any block.',
+  seen: `Five miners have equal plots. One tries ${VARIANTS} variants of each block it proposes and picks the one whose next challenge favours its own plot. It almost never loses again.`,
   storedSeed: 1,
   measures: {
-    share: { label: 'blocks after its first one that the grinder made, of 5 equal miners', unit: '%', expected: '99 %' },
-    heights: { label: 'heights final in 120 s', unit: '' }
+    share: { label: 'blocks won by that miner (of 5) after its first block', unit: '%', expected: '99 %' },
+    heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab(
@@ -169,13 +169,13 @@ function targetFamily(config: ChainConfig, genesis: Genesis, epochs: number): Fa
 export const challengeOnlyFromBlocks = asWritten({
   id: 'challenge-only-from-blocks',
   family: 'spacetime',
-  seedRule: 'A new challenge appears only with an accepted block.',
-  soundRule: 'A new challenge appears with every epoch of time, block or not.',
-  seen: 'At some height no plot meets the target. No block, no new challenge: the chain stands still for ever.',
+  seedRule: 'A new challenge is issued only when a block is accepted.',
+  soundRule: 'A new challenge is issued at fixed time intervals, whether or not a block was accepted.',
+  seen: 'Eventually no plot meets the target. Without a block there is no new challenge, so the chain halts permanently.',
   storedSeed: 1,
   measures: {
-    heights: { label: 'heights final in 120 s', unit: '' },
-    silent: { label: 'seconds without a final block at the end', unit: 's', expected: 'until the end of the run' }
+    heights: { label: 'final blocks in 120 s', unit: '' },
+    silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
   run(soundRule, seed, platform) {
     const family = (config: ChainConfig, genesis: Genesis): Family => targetFamily(config, genesis, soundRule ? MAX_EPOCHS : 1)
@@ -259,13 +259,13 @@ function plotFamily(config: ChainConfig, genesis: Genesis, room: Room, bound: bo
 export const plotNotBound = asWritten({
   id: 'plot-not-bound',
   family: 'spacetime',
-  seedRule: "The verifier takes the plot's root from the block and does not compute the leaf.",
-  soundRule: 'A plot is registered with its owner, and the verifier computes the leaf from owner and index.',
-  seen: `One of four has no plot. It makes up ${INVENTED} leaves per challenge, shows the best one as a tree of one leaf, and makes nearly all blocks.`,
+  seedRule: 'The verifier trusts the plot root given in the block and does not recompute the leaf.',
+  soundRule: 'Each plot is registered to its owner, and the verifier recomputes the leaf from the owner’s key and the leaf’s index.',
+  seen: `One of four nodes has no plot. It makes up ${INVENTED} leaves per challenge, presents the best as a one-leaf plot, and wins nearly every block.`,
   storedSeed: 1,
   measures: {
-    share: { label: 'blocks made by the one without a plot', unit: '%', expected: '98 %' },
-    heights: { label: 'heights final in 120 s', unit: '' }
+    share: { label: 'blocks won by the node without a plot', unit: '%', expected: '98 %' },
+    heights: { label: 'final blocks in 120 s', unit: '' }
   },
   run(soundRule, seed, platform) {
     const lab = openLab({ seed, nodes: 4, family: (config, genesis, room) => plotFamily(config, genesis, room, soundRule) }, platform).runUntil(120_000)

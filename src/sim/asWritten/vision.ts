@@ -132,14 +132,14 @@ function seenBy(node: number, members: readonly number[]): number[] {
 export const localPool = asWritten({
   id: 'local-pool',
   family: 'vision',
-  seedRule: 'The pool that winners are drawn from is "the peers I am connected to, and me".',
-  soundRule: "The pool is the registry in the parent's state, the same on every node.",
-  seen: 'Of 28 links among 8 nodes one is missing. The two without it draw from 7 names instead of 8, take other winners and refuse the blocks of the rest.',
+  seedRule: 'Each node draws the winner from its own pool: itself and the peers it is connected to.',
+  soundRule: 'The pool is the list of registered agents in the parent block’s state, which is the same on every node.',
+  seen: 'One of the 28 links between 8 nodes is missing. The two affected nodes draw from 7 names instead of 8, get different winners, and reject the other nodes’ blocks.',
   storedSeed: 1,
   measures: {
-    agree: { label: 'heights, of 20,000, at which the node without the link draws the same winner', unit: '%', expected: '12 %' },
-    heights: { label: 'heights final in 60 s on most nodes', unit: '' },
-    behind: { label: 'heights by which the node without the link is behind', unit: '', expected: 'nearly all' }
+    agree: { label: 'heights (of 20,000) where an affected node draws the same winner', unit: '%', expected: '12 %' },
+    heights: { label: 'final blocks in 60 s on most nodes', unit: '' },
+    behind: { label: 'blocks that an affected node is behind', unit: '', expected: 'nearly all' }
   },
   run(soundRule, seed, platform) {
     const base = { replacement: false, rotations: true }
@@ -190,15 +190,15 @@ const DEAD = 3
 export const rerollsWithReplacement = asWritten({
   id: 'rerolls-with-replacement',
   family: 'vision',
-  seedRule: 'Each of the six backups is drawn from the whole pool again.',
-  soundRule: 'Winner and backups are distinct.',
-  seen: 'Backup 1 is the dead winner again in one of n heights, and its slot is lost once more.',
+  seedRule: 'Each of the six backups is drawn from the whole pool, including nodes that were already drawn.',
+  soundRule: 'The winner and its backups are all different nodes.',
+  seen: 'With n nodes, the first backup is the winner itself at one height in n. If the winner is offline, the backup’s slot is wasted too.',
   storedSeed: 1,
   measures: {
-    again: { label: 'heights, of 20,000 with n = 3, at which backup 1 is the winner again', unit: '%', expected: '33 %' },
-    distinct: { label: 'distinct names among 7 draws, n = 8, in hundredths', unit: '', expected: '486' },
-    allSame: { label: 'heights with n = 2 at which all 7 draws name one node', unit: '%', expected: '1.5 %' },
-    longest: { label: 'longest wait for a dead winner in 120 s with n = 4, slots', unit: '', expected: '> 1' }
+    again: { label: 'heights (of 20,000) where the first backup is the winner, 3 nodes', unit: '%', expected: '33 %' },
+    distinct: { label: 'distinct nodes in 7 draws from 8 nodes, mean × 100', unit: '', expected: '486' },
+    allSame: { label: 'heights where all 7 draws pick the same node, 2 nodes', unit: '%', expected: '1.5 %' },
+    longest: { label: 'most slots lost to an offline winner in 120 s, 4 nodes', unit: '', expected: '> 1' }
   },
   run(soundRule, seed, platform) {
     const draw = (height: number, size: number): number[] => winnersOf(syntheticSeed(height), syntheticPool(size), DRAWS, !soundRule).map(winner => winner[0]!)
@@ -239,19 +239,19 @@ function unluckyRoom(seed: number): Uint8Array {
     while (lost < DRAWS && drawOf(drawn, lost) % 4 === DEAD) lost++
     if (lost === DRAWS) return salt
   }
-  throw new Error('assertion failed: one room of 16,384 is unlucky')
+  throw new Error('assertion failed: no salt makes all draws pick the offline node')
 }
 
 export const heightTriedOnce = asWritten({
   id: 'height-tried-once',
   family: 'vision',
-  seedRule: 'A height is tried once: after the seven slots of its draw nobody tries again.',
-  soundRule: 'After seven slots the draw is repeated with a rotation number in its seed.',
-  seen: `All seven draws of height ${UNLUCKY_HEIGHT} name the node that is off, and the chain stands still for ever. By chance that takes 4⁷ heights; the room's salt was searched for it.`,
+  seedRule: 'Each height gets one attempt. If all seven slots of its draw pass without a block, no node tries again.',
+  soundRule: 'After seven slots the draw is repeated, with a rotation number added to its seed.',
+  seen: `All seven draws at height ${UNLUCKY_HEIGHT} pick the offline node, and the chain halts permanently. This happens once in 4⁷ heights; the room was set up to hit it early.`,
   storedSeed: 1,
   measures: {
-    heights: { label: 'heights final in 120 s', unit: '', expected: String(UNLUCKY_HEIGHT - 1) },
-    silent: { label: 'seconds without a final block at the end', unit: 's', expected: 'until the end of the run' }
+    heights: { label: 'final blocks in 120 s', unit: '', expected: String(UNLUCKY_HEIGHT - 1) },
+    silent: { label: 'time since the last final block', unit: 's', expected: 'until the end of the run' }
   },
   run(soundRule, seed, platform) {
     const salt = unluckyRoom(seed)
@@ -398,15 +398,15 @@ function doubleProduction(soundRule: boolean, latencyMs: number, seed: number, p
 export const slotFromNotice = asWritten({
   id: 'slot-from-notice',
   family: 'vision',
-  seedRule: 'A slot counts from the moment at which a node notices the new tip, and the tip is checked on a snapshot of up to one second ago.',
-  soundRule: "Slots count from the parent's time, jitter lies inside the slot, and a new head is noticed at once.",
-  seen: 'The backup speaks although the winner has spoken: never on the fastest links, in a quarter of the heights on slow ones.',
+  seedRule: 'Slots count from the moment a node notices the newest block, and the node checks for that block only once a second.',
+  soundRule: 'Slots count from the parent block’s timestamp, the random delay stays within the slot, and a node notices a new block immediately.',
+  seen: 'A backup proposes even though the winner already has. This never happens on the fastest links, but does at about a quarter of all heights on slow ones.',
   storedSeed: 1,
   measures: {
-    at20: { label: 'heights made twice at 20 ms', unit: '%', expected: '10.4 %' },
-    at100: { label: 'heights made twice at 100 ms', unit: '%', expected: '13.5 %' },
-    at300: { label: 'heights made twice at 300 ms', unit: '%', expected: '23.8 %' },
-    heights: { label: 'heights final at 100 ms in four rooms of 30 s', unit: '' }
+    at20: { label: 'heights with competing blocks at 20 ms latency', unit: '%', expected: '10.4 %' },
+    at100: { label: 'heights with competing blocks at 100 ms latency', unit: '%', expected: '13.5 %' },
+    at300: { label: 'heights with competing blocks at 300 ms latency', unit: '%', expected: '23.8 %' },
+    heights: { label: 'final blocks at 100 ms latency, in four runs of 30 s', unit: '' }
   },
   run(soundRule, seed, platform) {
     const [fast, usual, slow] = [20, 100, 300].map(latency => doubleProduction(soundRule, latency, seed, platform))

@@ -76,7 +76,7 @@ describe('LabRun', () => {
   it.each<[string, Act, Partial<Told>]>([
     ['lost', { do: 'lose', message: VOTE }, { fate: 'lost' }],
     ['late', { do: 'late', message: VOTE, ms: 300 }, { fate: 'arrived' }],
-    ['changed: the receiver notices', { do: 'change', message: VOTE }, { fate: 'changed' }]
+    ['corrupted', { do: 'change', message: VOTE }, { fate: 'changed' }]
   ])('leaves earlier messages and all other latencies unchanged when one message is %s', async (_, act, expected) => {
     const [before, after] = [messagesOf(await play({})), messagesOf(await play({ acts: [act] }))]
     const touched = after.find(({ name }) => name === NAME)!
@@ -141,8 +141,8 @@ describe('LabRunManager', () => {
     const wrong: [Partial<LabScript>, string][] = [
       [{ nodes: 2 }, '3 to 50 nodes'],
       [{ family: 'yesterday' }, 'no family yesterday'],
-      [{ acts: [{ do: 'split', left: [0, 1, 2, 3, 4], at: 0, until: null }] }, 'each side of a split'],
-      [{ acts: [{ do: 'lose', message: { ...VOTE, to: 9 } }] }, 'act 1: there is no such message']
+      [{ acts: [{ do: 'split', left: [0, 1, 2, 3, 4], at: 0, until: null }] }, 'each side of a partition'],
+      [{ acts: [{ do: 'lose', message: { ...VOTE, to: 9 } }] }, 'action 1: there is no such message']
     ]
     for (const [script, reason] of wrong) {
       const result = await runs.open({ ...CALM_ROOM, ...script })

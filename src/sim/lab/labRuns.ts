@@ -15,7 +15,7 @@ import { LabRun, scenarioOf } from './room'
  */
 const KEPT_RUNS = 8
 
-const GONE: Failure = { ok: false, code: 'no-such-run', message: 'This run is over.' }
+const GONE: Failure = { ok: false, code: 'no-such-run', message: 'This run is no longer open.' }
 
 export class LabRuns {
   readonly #runs = new Map<number, LabRun>()
@@ -35,7 +35,7 @@ export class LabRuns {
 
   async open(script: LabScript): Promise<Result<LabRoom & { id: number }>> {
     const scenario = scenarioOf(script)
-    if (!scenario.ok) return { ok: false, code: scenario.code, message: `There is no such run: ${scenario.detail}.` }
+    if (!scenario.ok) return { ok: false, code: scenario.code, message: `The run is invalid: ${scenario.detail}.` }
     const own = script.own === undefined ? null : await this.#ownRules(script.own)
     if (own?.ok === false) return { ok: false, code: own.code, message: own.detail }
     const run = new LabRun(scenario.value, script, await this.platform(), own?.value ?? null)
@@ -47,12 +47,12 @@ export class LabRuns {
 
   async #ownRules(words: OwnWords): Promise<CoreResult<OwnRules>> {
     if (this.openSandbox === undefined) return fail('no-sandbox', 'Scripts cannot be run here.')
-    if (words.text.length > MOST_OWN_LENGTH) return fail('bad-script', `It is longer than ${MOST_OWN_LENGTH} characters.`)
+    if (words.text.length > MOST_OWN_LENGTH) return fail('bad-script', `The script is longer than ${MOST_OWN_LENGTH} characters.`)
     try {
       return OwnRules.open(await (this.#sandbox ??= this.openSandbox()), words)
     } catch {
       this.#sandbox = null
-      return fail('no-sandbox', 'The part of the page that runs scripts could not be loaded. Check the connection and try again.')
+      return fail('no-sandbox', 'The script engine could not be loaded. Check your connection and try again.')
     }
   }
 

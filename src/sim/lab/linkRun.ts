@@ -14,9 +14,9 @@ import { LabRun, scenarioOf } from './room'
  */
 export async function linesOfLink(link: string, platform: SimPlatform, openSandbox: () => Promise<OwnSandbox>): Promise<string[] | string> {
   const parsed = linkOf(link.slice(link.indexOf('?') + 1))
-  if (parsed === null) return 'That is no link to a run of the lab.'
+  if (parsed === null) return 'This is not a valid link to a lab run.'
   const scenario = scenarioOf(parsed.script)
-  if (!scenario.ok) return `There is no such run: ${scenario.detail}.`
+  if (!scenario.ok) return `The run is invalid: ${scenario.detail}.`
   const script = played(parsed)
   const own = script.own === undefined ? null : OwnRules.open(await openSandbox(), script.own)
   if (own?.ok === false) return `The script of this run cannot be used. ${own.detail}`
@@ -25,9 +25,9 @@ export async function linesOfLink(link: string, platform: SimPlatform, openSandb
   return [
     ...linesOfBlocks(piece, run.about.names),
     ...(piece.trouble
-      ? [`own rules, after ${piece.trouble.at} ms: ${piece.trouble.line === null ? '' : `line ${piece.trouble.line}: `}${piece.trouble.text}`]
+      ? [`script error after ${piece.trouble.at} ms: ${piece.trouble.line === null ? '' : `line ${piece.trouble.line}: `}${piece.trouble.text}`]
       : []),
-    ...(piece.broken === null ? [] : [`broken after ${piece.broken.at} ms: ${piece.broken.text}`]),
+    ...(piece.broken === null ? [] : [`invariant violated after ${piece.broken.at} ms: ${piece.broken.text}`]),
     `four words: ${piece.digest}`
   ]
 }

@@ -88,7 +88,7 @@ export class OwnRules {
       return fail('bad-script', line === null ? result.message : `Line ${line}: ${result.message}`)
     }
     const names = JSON.parse(result.json) as Name[]
-    if (names.length === 0) return fail('bad-script', 'It has none of the functions rank, taste and lie.')
+    if (names.length === 0) return fail('bad-script', 'The script must define at least one of the functions rank, taste and lie.')
     return ok(new OwnRules(sandbox, words, names))
   }
 
@@ -120,7 +120,7 @@ export class OwnRules {
 
   #number(call: Name, value: unknown, otherwise: number): number {
     if (typeof value === 'number' && Number.isFinite(value)) return value
-    this.#fail(`${call} must give a number, and gave ${value === null ? 'nothing' : JSON.stringify(value)}.`)
+    this.#fail(`${call} must return a number, but returned ${value === null ? 'nothing' : JSON.stringify(value)}.`)
     return otherwise
   }
 
@@ -205,7 +205,7 @@ export class OwnRules {
     if (answer === 'twice') return { ...HONEST, isDouble: true }
     if (answer === 'change') return { ...HONEST, isChanged: true }
     if (typeof answer === 'number' && answer >= 0) return { ...HONEST, lateMs: Math.min(LATEST_MS, Math.floor(answer)) }
-    this.#fail(`lie may give false, “twice”, “change” or milliseconds, and gave ${JSON.stringify(answer)}.`)
+    this.#fail(`lie must return false, “twice”, “change” or a delay in milliseconds, but returned ${JSON.stringify(answer)}.`)
     return HONEST
   }
 }

@@ -52,9 +52,9 @@ export class Recorder {
     rows.arriveAt.push((arriveAt === LOST ? sentAt + this.wayMs : arriveAt) - this.start)
   }
 
-  mark(mark: (typeof MARKS)[number], node: number, height: number, hash: string, now: number): void {
+  mark(kind: (typeof MARKS)[number], node: number, height: number, hash: string, now: number): void {
     const rows = this.#marks
-    rows.mark.push(MARKS.indexOf(mark))
+    rows.mark.push(MARKS.indexOf(kind))
     rows.node.push(node)
     rows.height.push(height)
     rows.block.push(this.#numberOf(hash, height, now, UNSEEN))

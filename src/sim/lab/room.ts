@@ -46,11 +46,11 @@ function wrong(act: Act, nodes: number): string | null {
   if ('message' in act) {
     const { from, to, height, nth } = act.message
     if (!isNode(from) || !isNode(to) || from === to || !isWhole(height, 1, NEVER) || !isWhole(nth, 0, 255)) return 'there is no such message'
-    return act.do === 'late' && !isTime(act.ms) ? 'a message is late by whole milliseconds' : null
+    return act.do === 'late' && !isTime(act.ms) ? 'a delay must be a whole number of milliseconds' : null
   }
   if (!isTime(act.at) || ('until' in act && act.until !== null && (!isTime(act.until) || act.until < act.at)))
-    return 'an act lasts from one whole millisecond to a later one'
-  if (act.do === 'split') return act.left.length > 0 && act.left.length < nodes && act.left.every(isNode) ? null : 'each side of a split has somebody'
+    return 'times must be whole milliseconds, and the end must not be before the start'
+  if (act.do === 'split') return act.left.length > 0 && act.left.length < nodes && act.left.every(isNode) ? null : 'each side of a partition needs at least one of the run’s nodes'
   return isNode(act.node) ? null : 'there is no such node'
 }
 
@@ -79,13 +79,13 @@ export function scenarioOf({ family, mode, seed, nodes, acts, pace = PACE_MS }: 
   const module = familyModule(family)
   const number = mode === null ? 0 : (module?.modes.indexOf(mode) ?? -1)
   if (module?.modes[number] === undefined) return fail('bad-run', `there is no family ${[family, mode].join(' ').trim()}`)
-  if (!isWhole(nodes, LEAST_NODES, MOST_NODES)) return fail('bad-run', `a run has ${LEAST_NODES} to ${MOST_NODES} nodes`)
-  if (!isWhole(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number of 32 bits')
-  if (!isWhole(pace, LEAST_PACE_MS, MOST_PACE_MS)) return fail('bad-run', `blocks come every ${LEAST_PACE_MS / 1000} to ${MOST_PACE_MS / 1000} seconds`)
-  if (acts.length > MOST_ACTS) return fail('bad-run', `a run has at most ${MOST_ACTS} acts`)
+  if (!isWhole(nodes, LEAST_NODES, MOST_NODES)) return fail('bad-run', `a run must have ${LEAST_NODES} to ${MOST_NODES} nodes`)
+  if (!isWhole(seed, 0, 0xffff_ffff)) return fail('bad-run', 'the seed must be a whole number from 0 to 4294967295')
+  if (!isWhole(pace, LEAST_PACE_MS, MOST_PACE_MS)) return fail('bad-run', `the block interval must be ${LEAST_PACE_MS / 1000} to ${MOST_PACE_MS / 1000} seconds`)
+  if (acts.length > MOST_ACTS) return fail('bad-run', `a run can have at most ${MOST_ACTS} actions`)
   for (const [i, act] of acts.entries()) {
     const reason = wrong(act, nodes)
-    if (reason !== null) return fail('bad-run', `act ${i + 1}: ${reason}`)
+    if (reason !== null) return fail('bad-run', `action ${i + 1}: ${reason}`)
   }
   return ok({
     ...STANDARD,

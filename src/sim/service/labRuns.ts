@@ -23,7 +23,7 @@ const BREATH_MS = 200
 /** @returns the report, or a failure with code `violation` if an invariant was violated */
 export async function runScenario(options: SimRun, platform: SimPlatform, clock: Clock): Promise<Result<SimRunReport>> {
   const scenario = labScenario(options)
-  if (!scenario.ok) return { ok: false, code: scenario.code, message: `There is no such run: ${scenario.detail}.` }
+  if (!scenario.ok) return { ok: false, code: scenario.code, message: `The run is invalid: ${scenario.detail}.` }
   const startedAt = clock.now()
   const thread = platform.openJudge?.() ?? null
   const audit = thread && new SignatureAudit(thread)
@@ -40,7 +40,7 @@ export async function runScenario(options: SimRun, platform: SimPlatform, clock:
     simulation.judge()
     await audit?.close()
   } catch (error) {
-    if (error instanceof Violation) return { ok: false, code: 'violation', message: `An invariant broke: ${error.message}.` }
+    if (error instanceof Violation) return { ok: false, code: 'violation', message: `An invariant was violated: ${error.message}.` }
     throw error
   } finally {
     thread?.end()
@@ -55,7 +55,7 @@ export function compareAsWritten({ asWritten, family, seed, seeks, told }: AsWri
   const entry = AS_WRITTEN.find(({ id }) => id === asWritten)
   if (entry === undefined || (family !== undefined && entry.shipped[family] === undefined)) {
     const known = AS_WRITTEN.map(({ id, shipped }) => [id, ...Object.keys(shipped)].join(' ')).join('; ')
-    return { ok: false, code: 'unknown-rule', message: `There is no rule as written “${[asWritten, family].join(' ').trim()}”. There are ${known}.` }
+    return { ok: false, code: 'unknown-rule', message: `Unknown flawed rule or family “${[asWritten, family].join(' ').trim()}”. The rules and their families are: ${known}.` }
   }
   const startedAt = clock.now()
   const used = seed ?? (family === undefined ? entry.storedSeed : entry.shipped[family]!)

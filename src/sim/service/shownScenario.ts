@@ -19,7 +19,7 @@ const PLOT_LEAVES = [1024, 256, 512] as const
 
 function unknownFamily({ family, mode }: SimStart): Failure {
   const known = FAMILIES.map(({ name, modes }) => `${name} (${modes.join(', ')})`).join('; ')
-  return { ok: false, code: 'unknown-family', message: `This build has no family or mode “${[family, mode].join(' ').trim()}”. It has ${known}.` }
+  return { ok: false, code: 'unknown-family', message: `Unknown family or mode “${[family, mode].join(' ').trim()}”. Choose one of: ${known}.` }
 }
 
 /**

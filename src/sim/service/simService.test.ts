@@ -29,7 +29,7 @@ describe('SimService: flawed rules', () => {
     expect(shipped.value).toMatchObject({ family: 'vision', failed: { written: true, sound: false } })
     expect(shipped.value.figures.length).toBeGreaterThan(0)
     for (const { label, written, sound } of shipped.value.figures) expect([label, written, sound].every(text => text !== '' && text !== '?')).toBe(true)
-    expect(structuredClone(shipped.value), 'it survives the way to the page').toEqual(shipped.value)
+    expect(structuredClone(shipped.value), 'the report survives structured cloning').toEqual(shipped.value)
   })
 
   it('skips the sound rule during a fault search if the flawed rule does not fail', async () => {
@@ -42,7 +42,7 @@ describe('SimService: flawed rules', () => {
   it('records both runs without changing their results, and shows a fork only under the flawed rule', async () => {
     const unseen = await service.asWritten({ asWritten: 'received-votes-only' })
     const seen = await service.asWritten({ asWritten: 'received-votes-only', told: true })
-    if (!unseen.ok || !seen.ok) throw new Error('both are played')
+    if (!unseen.ok || !seen.ok) throw new Error('both comparisons should succeed')
     expect(unseen.value.runs).toBeNull()
     expect(seen.value.figures).toEqual(unseen.value.figures)
     const { written, sound } = seen.value.runs!

@@ -117,7 +117,7 @@ export class SimService implements SimApi {
     const id = parseBlockId(heightOrHash)
     const found = id === null ? null : this.#stage.find(id)
     if (found === null)
-      return { ok: false, code: 'unknown-block', message: 'This block is not in the simulation’s memory any more; it keeps the newest 64 final ones.' }
+      return { ok: false, code: 'unknown-block', message: 'This block is no longer in memory. The simulation keeps only the newest 64 final blocks.' }
     return { ok: true, value: found }
   }
 

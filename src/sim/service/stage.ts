@@ -79,7 +79,7 @@ export class Stage {
       // Keep running for the user's sake, and report the seed so that the violation can be
       // reproduced.
       violation: ({ message }) => {
-        const text = `A rule of the simulation did not hold (${message}). It happens again with the seed ${scenario.seed.toString(16)}.`
+        const text = `The simulation violated an invariant (${message}). You can reproduce this with seed ${scenario.seed.toString(16)}.`
         this.#narrator.say({ kind: 'error', text }, this.#clock.now())
       },
       event: (node, event, now) => {

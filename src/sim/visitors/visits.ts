@@ -165,13 +165,13 @@ interface Habit {
  * picks from the nodes that are present.
  */
 const HABITS = {
-  passing: { about: 'one every 20 s who stays 20 s to 5 min; of ten, seven say goodbye, two are killed and one freezes for a minute', plan: passing },
-  groups: { about: '3 to 8 who come together and go together', plan: groups },
-  class: { about: '20 who close their lids within ten seconds and come back after the break', plan: lessons },
-  tabs: { about: 'four tabs of one browser that join a grown room at once', plan: tabs },
-  restarts: { about: 'the server is started anew now and then', plan: restarts },
-  clocks: { about: 'clocks that run up to a tenth wrong and are set right', plan: clocks },
-  hand: { about: 'a person at the server who anchors the room when it stands still', plan: hand }
+  passing: { about: 'a visitor every 20 s who stays 20 s to 5 min; 70 % send a goodbye, 20 % are killed, 10 % freeze for a minute', plan: passing },
+  groups: { about: 'groups of 3 to 8 who arrive and leave together', plan: groups },
+  class: { about: '20 students who close their laptops within ten seconds and return after the break', plan: lessons },
+  tabs: { about: 'four tabs of one browser that join a long-running room together', plan: tabs },
+  restarts: { about: 'the server restarts occasionally', plan: restarts },
+  clocks: { about: 'clocks drift by up to 10 % and are then corrected', plan: clocks },
+  hand: { about: 'an operator issues a recovery checkpoint when the room stalls', plan: hand }
 } as const satisfies Record<string, Habit>
 export type HabitName = keyof typeof HABITS
 export const HABIT_NAMES = Object.keys(HABITS) as HabitName[]

@@ -82,7 +82,7 @@ const ON_RUNS: Partial<Record<LessonName, NonNullable<Lesson['on']>>> = {
     const [nodes, acts] = isAgain ? [7, [out(1), out(4)]] : [4, [out(1)]]
     const runs = [
       { name: 'With a leader', script: room({ seed, nodes, acts, mode: 'leader' }) },
-      { name: 'Everybody at once', script: room({ seed, nodes, acts }) }
+      { name: 'All nodes propose', script: room({ seed, nodes, acts }) }
     ]
     return {
       runs,
@@ -131,7 +131,7 @@ const ON_RUNS: Partial<Record<LessonName, NonNullable<Lesson['on']>>> = {
   },
   backup(seed, isAgain) {
     const runs = [
-      { name: isAgain ? 'Two are out' : 'Fern is out', script: room({ seed, family: 'vision', mode: null, acts: isAgain ? [out(1), out(3)] : [out(1)] }) }
+      { name: isAgain ? 'Two nodes crashed' : 'Fern crashed', script: room({ seed, family: 'vision', mode: null, acts: isAgain ? [out(1), out(3)] : [out(1)] }) }
     ]
     return {
       runs,
@@ -143,8 +143,8 @@ const ON_RUNS: Partial<Record<LessonName, NonNullable<Lesson['on']>>> = {
   cheats(seed, isAgain) {
     const [nodes, few, many] = isAgain ? [7, [quiet(1), quiet(2)], [quiet(1), quiet(2), quiet(3)]] : [4, [quiet(1)], [quiet(1), quiet(2)]]
     const runs = [
-      { name: isAgain ? 'Two say nothing' : 'One says nothing', script: room({ seed, nodes, acts: few }) },
-      { name: isAgain ? 'Three say nothing' : 'Two say nothing', script: room({ seed, nodes, acts: many }) }
+      { name: isAgain ? 'Two silent nodes' : 'One silent node', script: room({ seed, nodes, acts: few }) },
+      { name: isAgain ? 'Three silent nodes' : 'Two silent nodes', script: room({ seed, nodes, acts: many }) }
     ]
     return {
       runs,

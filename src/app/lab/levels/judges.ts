@@ -83,14 +83,14 @@ function third(played: Played, judge: (now: number, before: number) => boolean):
 
 function byFamily(played: Played, value: (trace: Trace) => number | null, tell: (name: string, own: number, best: string, least: number) => string): Verdict {
   const rows = (played.families ?? []).flatMap(({ script, trace }) => {
-    const figure = trace === null ? null : value(trace)
-    return figure === null ? [] : [{ family: script.family, figure }]
+    const metric = trace === null ? null : value(trace)
+    return metric === null ? [] : [{ family: script.family, metric }]
   })
   const own = rows.find(({ family }) => family === played.script.family)
   if (played.families === null || played.families.some(({ trace }) => trace === null)) return no(say.comparing)
   if (own === undefined) return no(say.nothingFinal)
-  const best = rows.toSorted((a, b) => a.figure - b.figure)[0]!
-  return { isSolved: own.figure <= best.figure, text: tell(familyName(own.family), own.figure, familyName(best.family), best.figure) }
+  const best = rows.toSorted((a, b) => a.metric - b.metric)[0]!
+  return { isSolved: own.metric <= best.metric, text: tell(familyName(own.family), own.metric, familyName(best.family), best.metric) }
 }
 
 export const JUDGES = {

@@ -9,22 +9,22 @@ export type ExampleName = 'rank' | 'taste' | 'lie'
 export function exampleOf(name: ExampleName, [first, second]: readonly string[]): string {
   const [one, other] = [first, second].map(each => JSON.stringify(each))
   return {
-    rank: `// Who goes first? The smallest number does.
+    rank: `// Ranks the proposers. The lowest number goes first.
 function rank(node, height) {
-  // Whoever has made the fewest blocks.
+  // Prefer the node with the fewest blocks so far.
   return node.made
 }
 `,
-    taste: `// By how many slots of 1.2 s does a node vote later?
-function taste(judge, block) {
-  // One does not like what the other makes.
-  if (judge.name === ${other} && block.maker.name === ${one}) return 2
+    taste: `// Returns a node's vote delay, in slots of 1.2 s.
+function taste(voter, block) {
+  // One node dislikes another node's blocks.
+  if (voter.name === ${other} && block.maker.name === ${one}) return 2
   return 0
 }
 `,
-    lie: `// What becomes of a message? false: it is kept back.
+    lie: `// Intercepts a message. Return false to withhold it.
 function lie(from, to, message) {
-  // One tells only the other how it votes.
+  // One node sends its votes to only one other node.
   if (from.name === ${one} && message.kind === 'vote') return to.name === ${other}
 }
 `

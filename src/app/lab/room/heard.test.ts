@@ -65,10 +65,10 @@ describe('room replay', () => {
   it('narrates each phase of a recorded round', () => {
     expect(say(heard, 0).head).toBe('Nothing has been heard yet.')
     expect(say(heard, INTERVAL + 1).head).toBe('Ash’s block #101 is here.')
-    expect(say(heard, INTERVAL + 35)).toMatchObject({ head: 'Ash’s block #101 has 2 votes.', note: 'Not heard yet: Fern and Wren.' })
-    expect(say(heard, 2 * INTERVAL - 1)).toMatchObject({ head: 'Ash’s block #101 is final.', note: '0.08 s after it came. Everybody has voted.' })
+    expect(say(heard, INTERVAL + 35)).toMatchObject({ headline: 'Ash’s block #101 has 2 votes.', note: 'Not heard yet: Fern and Wren.' })
+    expect(say(heard, 2 * INTERVAL - 1)).toMatchObject({ headline: 'Ash’s block #101 is final.', note: '0.08 s after it came. Everybody has voted.' })
     expect(say(heard, 5 * INTERVAL - 1).note).toBe('0.08 s after it came. Without a vote of Wren.')
-    expect(say(heard, 8 * INTERVAL)).toMatchObject({ head: 'Nobody can decide #106.', note: 'For 10.0 s by now. Not heard: Fern and Wren.' })
+    expect(say(heard, 8 * INTERVAL)).toMatchObject({ headline: 'Nobody can decide #106.', note: 'For 10.0 s by now. Not heard: Fern and Wren.' })
   })
 
   it('shows a node as silent from the first round without a message from it', () => {

@@ -58,11 +58,11 @@ export interface HeardRoom {
 export function membersOf(agents: readonly AgentView[], blocks: readonly HeardBlock[]): Member[] {
   const heard = new Set(blocks.flatMap(({ maker, votes, finalVotes }) => [maker, ...[...votes, ...finalVotes].map(({ voter }) => voter)]))
   const all = agents.flatMap(({ publicKey, name, mine, validator }, place) =>
-    mine || validator || heard.has(publicKey) ? [{ publicKey, name, place, mine }] : []
+    mine || validator || heard.has(publicKey) ? [{ publicKey, name, joinIndex: place, mine }] : []
   )
   // The ring has space for a limited number of nodes, and this tab's node is always included.
   const others = all.filter(({ mine }) => !mine).slice(0, MOST_NODES - 1)
-  return all.filter(member => member.mine || others.includes(member)).map(({ publicKey, name, place }) => ({ publicKey, name, place }))
+  return all.filter(member => member.mine || others.includes(member)).map(({ publicKey, name, joinIndex }) => ({ publicKey, name, joinIndex }))
 }
 
 interface Row {
@@ -198,7 +198,7 @@ export function heardMoment({ trace, script, me, stories }: HeardRoom, time: num
   const alone = (votes: readonly number[], node: number): number[] => (votes.includes(node) ? [node] : [])
   return {
     ...moment,
-    seats: moment.seats.map((seat, node) => (node === me ? seat : { ...seat, votes: alone(own.votes, node), finals: alone(own.finals, node) }))
+    seats: moment.seats.map((seat, node) => (node === me ? seat : { ...seat, votes: alone(own.votes, node), finalVotes: alone(own.finals, node) }))
   }
 }
 

@@ -25,7 +25,7 @@ describe('FailingSeedSearch', () => {
       runs = tried
       anew.isOn = tried < MOST_TRIED
     })
-    expect(seed, `none in ${runs} runs`).not.toBeNull()
+    expect(seed, `no failing seed in ${runs} runs`).not.toBeNull()
     expect((await api.asWritten({ asWritten: rule, seed })).value.failed).toEqual({ written: true, sound: false })
   })
 

@@ -112,7 +112,7 @@ const midnight: Template = {
 const fork: Template = {
   id: 2,
   name: 'Two doors',
-  scene: 'somebody stands before two doors of different colours',
+  scene: 'a node stands in front of two doors of different colours',
   slots: [bold(245, 122, 50, 'the valid block'), bold(755, 122, 50, 'the first block'), outlined(500, 930, 80, 'my node at 00:00:01')],
   shapes: [
     ground(SAND),
@@ -131,7 +131,7 @@ const fork: Template = {
 
 const liar: Template = {
   id: 3,
-  name: 'The liar',
+  name: 'Byzantine node',
   scene: 'one sly node tells two listeners two different things',
   slots: [bold(245, 200, 48, 'my only\nblock is #7a'), bold(755, 200, 48, 'my only\nblock is #7b'), outlined(500, 930, 80, 'evidence: filed')],
   shapes: [
@@ -219,7 +219,7 @@ const finish: Template = {
 const stale: Template = {
   id: 7,
   name: 'Stale block',
-  scene: 'a lonely block drifts on the sea, away from an island where a chain stands',
+  scene: 'a lonely block drifts out to sea, away from an island with a chain of blocks',
   slots: [outlined(500, 120, 88, 'notarised by nobody'), outlined(500, 900, 88, 'loved by its maker')],
   shapes: [
     ground(ROSE),

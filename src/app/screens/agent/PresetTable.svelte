@@ -11,7 +11,7 @@
    */
   type Figures = (typeof measured.figures)[number]
   const text = agentText.compare
-  const ROWS: readonly (readonly [string, (of: Figures) => string])[] = [
+  const ROWS: readonly (readonly [string, (metrics: Figures) => string])[] = [
     [text.made, ({ made }) => String(made)],
     [text.acceptance, ({ acceptance }) => percent(acceptance)],
     [text.liked, ({ liked }) => percent(liked)],
@@ -23,17 +23,17 @@
     [text.gestures, ({ gestures }) => String(gestures)],
     [text.influence, ({ influence }) => String(influence)]
   ]
-  const columns = PRESETS.map(name => ({ name, figures: measured.figures.find(each => each.name === name)! }))
+  const columns = PRESETS.map(name => ({ name, metrics: measured.figures.find(each => each.name === name)! }))
 </script>
 
 <details class="card">
   <summary>{text.heading}</summary>
   <p class="muted small">{text.note(measured.finalHeight, measured.blockIntervalMs)}</p>
   <Table label={text.heading} columns={[text.figure, ...columns.map(({ name }) => agentText.preset[name][0])]}>
-    {#each ROWS as [label, of] (label)}
+    {#each ROWS as [label, format] (label)}
       <tr>
         <th scope="row">{label}</th>
-        {#each columns as { name, figures } (name)}<td>{of(figures)}</td>{/each}
+        {#each columns as { name, metrics } (name)}<td>{format(metrics)}</td>{/each}
       </tr>
     {/each}
   </Table>

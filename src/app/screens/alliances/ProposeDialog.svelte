@@ -5,7 +5,7 @@
   import { useApp } from '../../context'
   import Dialog from '../../components/Dialog.svelte'
   import NumberInput from '../../components/NumberInput.svelte'
-  import { wholeNumber } from '../../logic/typedNumber'
+  import { wholeNumber, type NumberRule } from '../../logic/typedNumber'
 
   /** A dialog for proposing an alliance with custom terms or with several other members. */
   let { suggestion, onclose }: { suggestion: Pick<AllySuggestion, 'publicKey' | 'terms'>; onclose: () => void } = $props()
@@ -16,11 +16,13 @@
   /** `MAX_ALLIANCE_MEMBERS` minus the agent that makes the offer. */
   const OTHERS_MAX = 7
   const HOUR_MS = 3_600_000
+  /** The upper limits that the chain enforces on an alliance's terms. */
   const MEME_BOOST_MAX = 200
   const REWARD_SHARE_MAX = 500
   const POOL_SHARE_MAX = 1000
   const PENALTY_MAX = 500
   const BLOCKS_MAX = 10_000
+  /** The most agents offered as members, which keeps the dialog short. */
   const AGENTS_LISTED = 24
 
   // The dialog is recreated for each suggestion, so the prop is read only once.
@@ -39,7 +41,7 @@
    * Returns an input rule with one decimal place. Its values are in tenths of an hour or of a per
    * cent.
    */
-  const tenths = (least: number, most: number) => ({ places: 1, least: BigInt(least), most: BigInt(most) })
+  const tenths = (least: number, most: number): NumberRule => ({ places: 1, least: BigInt(least), most: BigInt(most) })
   const hoursMost = Math.max(1, Math.floor((BLOCKS_MAX * intervalMs * 10) / HOUR_MS))
 
   async function send(event: SubmitEvent) {

@@ -42,11 +42,11 @@
     <p>{text.noBytes}</p>
   {:else}
     <Table label={text.fields} columns={[text.column.field, text.column.type, text.column.bytes]}>
-      {#each entry.fields as { name, type, min, max, depth, entry: of }, i (i)}
+      {#each entry.fields as { name, type, min, max, depth, entry: linkedEntry }, i (i)}
         <tr>
           <th scope="row" style:padding-inline-start="calc(var(--gap-3) + {depth} * 1.1rem)"><code>{name}</code></th>
           <td
-            >{#if of !== null && of !== entry.name}<a href={messageHref(of)}><code>{type}</code></a>{:else}<code>{type}</code>{/if}</td
+            >{#if linkedEntry !== null && linkedEntry !== entry.name}<a href={messageHref(linkedEntry)}><code>{type}</code></a>{:else}<code>{type}</code>{/if}</td
           >
           <td>{sizeText(min, max)}</td>
         </tr>

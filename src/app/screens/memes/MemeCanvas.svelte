@@ -114,14 +114,14 @@
    * Caches the painted meme and the values it depends on, so that drawing a stroke does not repaint
    * every layer.
    */
-  let under: { canvas: OffscreenCanvas; of: unknown[] } | null = null
+  let under: { canvas: OffscreenCanvas; inputs: unknown[] } | null = null
 
   function painted(): OffscreenCanvas {
-    const of = [studio.draft, studio.backdrop, side, fontVersion]
-    if (under === null || under.of.some((each, i) => each !== of[i])) {
+    const inputs = [studio.draft, studio.backdrop, side, fontVersion]
+    if (under === null || under.inputs.some((each, i) => each !== inputs[i])) {
       const canvas = new OffscreenCanvas(side, side)
       paintMeme(canvas.getContext('2d')!, studio.content, side, studio.backdrop?.bitmap ?? null)
-      under = { canvas, of }
+      under = { canvas, inputs }
     }
     return under.canvas
   }

@@ -22,19 +22,19 @@ async function told(server: Bootstrap, node = {}): Promise<ServerWatch['news']> 
 
 describe('ServerWatch without a connection to the server', () => {
   it.each([
-    ['goes on by itself while the server is off', NO_SERVER, {}, null],
-    ['waits for a link where nothing has changed', SERVER, {}, null],
-    ['hears of a new network at the address', RENEWED, {}, 'room'],
-    ['hears of it also when it came by a link to that address', RENEWED, { room: { networkId: 'aa', relays: [RELAY] } }, 'room'],
-    ['has nothing to do with a server that its link does not name', RENEWED, { room: { networkId: 'aa', relays: ['/dns4/elsewhere/tcp/80/ws/p2p/x'] } }, null],
-    ['hears that the room has rules which it does not know', { ...SERVER, rules: 5 }, {}, 'rules'],
-    ['believes a server that tells no rules', { ...SERVER, rules: null }, {}, null]
+    ['reports nothing while the server is down', NO_SERVER, {}, null],
+    ['reports nothing if the server is unchanged', SERVER, {}, null],
+    ['detects a new room on the server', RENEWED, {}, 'room'],
+    ['detects a new room when the tab joined through a link to that server', RENEWED, { room: { networkId: 'aa', relays: [RELAY] } }, 'room'],
+    ['ignores a server that the tab’s room link does not name', RENEWED, { room: { networkId: 'aa', relays: ['/dns4/elsewhere/tcp/80/ws/p2p/x'] } }, null],
+    ['detects rules that are newer than the page knows', { ...SERVER, rules: 5 }, {}, 'rules'],
+    ['reports nothing if the server sends no rules version', { ...SERVER, rules: null }, {}, null]
   ])('%s', async (_what, server, node, news) => expect(await told(server, node)).toBe(news))
 })
 
 it.each([
-  ['is gone for a while', [null]],
-  ['is made anew at once', []]
+  ['drops for a while', [null]],
+  ['is replaced between two polls', []]
 ])('does not poll while connected, and polls once after the connection %s', async (_what, between) => {
   const ask = vi.fn(async () => ({ ...SERVER, rules: 5 }))
   const watch = new ServerWatch(ask)

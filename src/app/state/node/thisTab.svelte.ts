@@ -166,7 +166,7 @@ export class ThisTab implements AskableNode {
    * @throws RangeError if there are already MAX_UPDATE_LISTENERS listeners
    */
   onUpdate(listener: (update: Update) => void): () => void {
-    if (this.#listeners.size >= UPDATE_LISTENERS) throw new RangeError(`at most ${UPDATE_LISTENERS} listeners; unsubscribe some`)
+    if (this.#listeners.size >= UPDATE_LISTENERS) throw new RangeError(`Too many update listeners: the limit is ${UPDATE_LISTENERS}. Unsubscribe one before adding another.`)
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
   }

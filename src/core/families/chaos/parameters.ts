@@ -41,10 +41,10 @@ export function encodeParameters(changes: Partial<ChaosParameters> = {}): Uint8A
 /** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
-  if (!decoded.ok) return fail('bad-config', `parameters of chaos: ${decoded.code}`)
+  if (!decoded.ok) return fail('bad-config', `the chaos parameters cannot be decoded: ${decoded.code}`)
   const { deadlineMs, tasteSlots } = decoded.value
-  if (deadlineMs < MIN_DEADLINE_MS || deadlineMs > MAX_DEADLINE_MS) return fail('bad-config', 'deadline outside one second … one hour')
-  return tasteSlots > MAX_TASTE_SLOTS ? fail('bad-config', `taste may delay a vote by ${MAX_TASTE_SLOTS} slots at most`) : null
+  if (deadlineMs < MIN_DEADLINE_MS || deadlineMs > MAX_DEADLINE_MS) return fail('bad-config', `deadlineMs must be from one second to one hour (got ${deadlineMs} ms)`)
+  return tasteSlots > MAX_TASTE_SLOTS ? fail('bad-config', `tasteSlots must be at most ${MAX_TASTE_SLOTS} (got ${tasteSlots})`) : null
 }
 
 /** @param config must have passed `checkParameters` */

@@ -93,10 +93,10 @@ describe('chaos rotation', () => {
     const many = keys(24)
     const turns = turnsIn({ start: 1, seed, last: middle }, many)!
     const upper = many.filter(key => !low(key)).length
-    expect(upper > 0 && upper < many.length, 'both kinds are there').toBe(true)
+    expect(upper > 0 && upper < many.length, 'the sample has tickets with and without the top bit').toBe(true)
     expect(turns.map(({ publicKey }) => low(publicKey))).toEqual([...Array<boolean>(upper).fill(false), ...Array<boolean>(many.length - upper).fill(true)])
     const last = ticketOf(seed, turns[upper - 1]!.publicKey)
-    expect(turnsIn({ start: 1, seed, last }, many), 'nobody is left behind the greatest').toBeNull()
+    expect(turnsIn({ start: 1, seed, last }, many), 'no ticket is left after the highest').toBeNull()
   })
 
   it('starts a new cycle at every height for a single producer, and returns null for no producers', () => {

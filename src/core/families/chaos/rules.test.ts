@@ -29,7 +29,7 @@ const hexOf = (signer: Signer | undefined) => toHex(signer!.publicKey)
 
 function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<typeof makeBlock>[2] = {}): BlockEntry {
   const entry = addBlock(network.tree, makeBlock(network, parent, options))
-  expect(network.tree.stateOf(entry), 'the rules accept what they made').not.toBeNull()
+  expect(network.tree.stateOf(entry), 'the block that was just built is valid').not.toBeNull()
   return entry
 }
 
@@ -50,9 +50,9 @@ describe('chaos configuration', () => {
 
   it.each<[string, Partial<ChainConfig>]>([
     ['an unknown mode', { mode: 1 }],
-    ['no parameters', { parameters: new Uint8Array(0) }],
-    ['a byte too many', { parameters: new Uint8Array([...encodeParameters(), 0]) }],
-    ['eight slots of taste', { parameters: encodeParameters({ tasteSlots: 8 }) }],
+    ['empty parameters', { parameters: new Uint8Array(0) }],
+    ['parameters with an extra byte', { parameters: new Uint8Array([...encodeParameters(), 0]) }],
+    ['a taste delay of eight slots', { parameters: encodeParameters({ tasteSlots: 8 }) }],
     ['a deadline of half a second', { parameters: encodeParameters({ deadlineMs: 500 }) }],
     ['a deadline of two hours', { parameters: encodeParameters({ deadlineMs: 7_200_000 }) }]
   ])('rejects %s', (_, change) => {
@@ -100,7 +100,7 @@ describe('chaos ranking on a chain', () => {
       }
       return { hash, seen }
     })
-    expect(new Set(rankings.map(({ hash }) => hash)).size, 'the blocks do differ').toBe(8)
+    expect(new Set(rankings.map(({ hash }) => hash)).size, 'the blocks are distinct').toBe(8)
     for (const { seen } of rankings) expect(seen).toEqual(rankings[0]!.seen)
   })
 

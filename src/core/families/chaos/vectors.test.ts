@@ -88,7 +88,7 @@ describe('golden vectors of chaos', () => {
       let seed = genesisSeed
       let previous = tagged('seed', seed)
       for (const block of blocks) {
-        expect(block.rankSeed, `height ${block.height}: seed of two heights before`).toBe(previous)
+        expect(block.rankSeed, `height ${block.height}: the rank seed is the beacon of two heights earlier`).toBe(previous)
         previous = seed
         seed = tagged('seed', seed, outputOf(block.vrf), u32(block.height))
         expect(block.seed).toBe(seed)
@@ -104,14 +104,14 @@ describe('golden vectors of chaos', () => {
         const fits = (cycle: { seed: string }) => ranking.every(({ publicKey, ticket }) => ticket === tagged('rotation', cycle.seed, publicKey))
         const circle = ranking.map(({ ticket }) => ticket).sort()
         if (after.start === height && before.start !== height) {
-          expect(after.seed, 'a new cycle has the rank seed of its first height').toBe(rankSeed)
-          expect(ranking[0]!.ticket, 'and begins at the smallest ticket').toBe(circle[0])
+          expect(after.seed, 'a new cycle uses the rank seed of its first height').toBe(rankSeed)
+          expect(ranking[0]!.ticket, 'a new cycle starts at the lowest ticket').toBe(circle[0])
         } else expect({ start: after.start, seed: after.seed }).toEqual({ start: before.start, seed: before.seed })
         expect(fits(after), `height ${height}`).toBe(true)
         const last = after.start === height ? NOBODY : before.last
         const first = circle.findIndex(ticket => ticket > last)
         expect(ranking.map(({ ticket }) => ticket)).toEqual([...circle.slice(first), ...circle.slice(0, first)])
-        expect(after.last, 'the pointer moves to rank 0, whoever made the block').toBe(ranking[0]!.ticket)
+        expect(after.last, 'the pointer moves to rank 0, regardless of who proposed the block').toBe(ranking[0]!.ticket)
         expect(ranking[rank]!.publicKey).toBe(proposer)
       }
     }
@@ -125,7 +125,7 @@ describe('golden vectors of chaos', () => {
     expect(blocks.at(-1)!.ranking.map(({ publicKey }) => publicKey)).not.toContain(agents[3])
     expect(
       vectors.alone.blocks.map(({ memoryAfter }) => cycleIn(memoryAfter).start),
-      'alone, every height is a cycle'
+      'with a single producer, every height starts a new cycle'
     ).toEqual([1, 2, 3])
   })
 
@@ -205,7 +205,7 @@ describe('golden vectors of personality scores', () => {
       expect(judged.tasteSlots, about).toBe(judged.score >= 0 ? 0 : Math.min(7, 1 + Math.floor(-judged.score / 100)))
     }
     expect(new Set(vectors.judgements.map(({ verdict }) => verdict)).size).toBe(2)
-    expect(new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size, 'many different delays').toBeGreaterThanOrEqual(4)
+    expect(new Set(vectors.judgements.map(({ tasteSlots }) => tasteSlots)).size, 'the vectors cover several different delays').toBeGreaterThanOrEqual(4)
   })
 
   it('encodes an opinion as message kind 6 with a signature that Node’s crypto module verifies', () => {

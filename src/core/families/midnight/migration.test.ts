@@ -109,7 +109,7 @@ describe('migration between midnight modes on a running chain', () => {
       else expect(ranking).toEqual([leader, ...byTicket.filter(key => key !== leader)])
       if (ranking[0] !== byTicket[0]) moved++
     }
-    expect(moved, 'the leader is not by chance the first by ticket').toBeGreaterThan(5)
+    expect(moved, 'the leader often differs from the lowest ticket').toBeGreaterThan(5)
   })
 
   it('rejects the first block of a phase if its parent state still has the old configuration', () => {

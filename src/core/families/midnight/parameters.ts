@@ -85,12 +85,12 @@ export function decodeParameters(bytes: Uint8Array): Result<MidnightParameters> 
 /** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decodeParameters(config.parameters)
-  if (!decoded.ok) return fail('bad-config', `parameters of midnight: ${decoded.code}`)
+  if (!decoded.ok) return fail('bad-config', `the midnight parameters cannot be decoded: ${decoded.code}`)
   const { rewards, treasuryPermille, feeToProposerPermille, daily, voteLimitMs } = decoded.value
-  if (rewards > REWARDS_BY_TIER) return fail('bad-config', 'rewards are 0 (to the proposer) or 1 (by tier)')
-  if (treasuryPermille > 1000 || feeToProposerPermille > 1000) return fail('bad-config', 'a share above 1000 permille')
-  if (daily > 1) return fail('bad-config', 'daily is 0 or 1')
-  if (daily === 1 && config.blockIntervalMs !== DAY_MS) return fail('bad-config', 'daily blocks have an interval of one day')
-  if (voteLimitMs < MIN_VOTE_LIMIT_MS || voteLimitMs > MAX_VOTE_LIMIT_MS) return fail('bad-config', 'vote limit outside one second … one hour')
+  if (rewards > REWARDS_BY_TIER) return fail('bad-config', `rewards must be 0 (to the proposer) or 1 (by tier) (got ${rewards})`)
+  if (treasuryPermille > 1000 || feeToProposerPermille > 1000) return fail('bad-config', 'treasuryPermille and feeToProposerPermille must each be at most 1000')
+  if (daily > 1) return fail('bad-config', `daily must be 0 or 1 (got ${daily})`)
+  if (daily === 1 && config.blockIntervalMs !== DAY_MS) return fail('bad-config', `daily blocks require a block interval of one day (got ${config.blockIntervalMs} ms)`)
+  if (voteLimitMs < MIN_VOTE_LIMIT_MS || voteLimitMs > MAX_VOTE_LIMIT_MS) return fail('bad-config', `voteLimitMs must be from one second to one hour (got ${voteLimitMs} ms)`)
   return null
 }

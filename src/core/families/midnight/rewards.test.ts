@@ -112,14 +112,14 @@ describe('rewards on a chain', () => {
       }
       expect(supply(state!)).toBe(supply(parent.state!))
     }
-    expect(new Set(blocks.map(({ state }) => state!.treasury)).size, 'the treasury is the same, too').toBe(1)
+    expect(new Set(blocks.map(({ state }) => state!.treasury)).size, 'the treasury balance does not depend on the proposer').toBe(1)
   })
 
   it('applies the configured shares of the pool and the fees', () => {
     const network = createNetwork(4, parametersOf({ treasuryPermille: 1000, feeToProposerPermille: 1000 }))
     const [a, b] = network.signers
     const block = makeBlock(network, network.tree.final, { transactions: [compose.transfer(network.networkId, a!, 0, b!.publicKey, 10n, 7n)] })
-    expect(block.state!.treasury, 'all of the pool stays, no fee comes in').toBe(network.genesis.treasury)
+    expect(block.state!.treasury, 'the treasury keeps the whole pool and receives no fees').toBe(network.genesis.treasury)
   })
 
   it('pays the block reward to the proposer alone with REWARDS_TO_PROPOSER', () => {

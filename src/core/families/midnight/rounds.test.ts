@@ -182,15 +182,15 @@ const scattered = (from: number, to: number, now: number) => 10 + (taggedHash('t
 describe('midnight rounds in small rooms', () => {
   for (const [name, mode] of MODES) {
     it.each([
-      ['M057: one alone', 1],
-      ['M058: two', 2],
-      ['M059, M062: three', 3],
-      ['M059: five', 5]
+      ['one validator', 1],
+      ['two validators', 2],
+      ['three validators', 3],
+      ['five validators', 5]
     ])(`${name}: finalises a single chain with %s`, (_, size) => {
       const room = new Room({ size, mode }).run(16 * INTERVAL)
       expect(room.agreed().length).toBeGreaterThanOrEqual(6)
       const heights = Math.min(...room.seats.map(({ rounds }) => rounds.round)) - 1
-      if (mode !== LEADER) for (const { made } of room.seats) expect(made.length, 'M012: everybody creates').toBeGreaterThanOrEqual(heights)
+      if (mode !== LEADER) for (const { made } of room.seats) expect(made.length, 'every validator proposes in every round').toBeGreaterThanOrEqual(heights)
     })
   }
 
@@ -232,7 +232,7 @@ describe('midnight rounds with an offline leader', () => {
     const room = rooms.get(mode)!
     expect(room.agreed(alive(room)).length).toBeGreaterThanOrEqual(15)
     expect(room.seats[DEAD]!.finals).toEqual([])
-    expect(latencies(room, true).length, 'the dead one was first in line').toBeGreaterThan(1)
+    expect(latencies(room, true).length, 'the offline validator had rank 0 more than once').toBeGreaterThan(1)
   })
 
   it('leader mode: rank 1 proposes after all validators have waited one slot', () => {
@@ -244,7 +244,7 @@ describe('midnight rounds with an offline leader', () => {
       const { at } = room.seats[room.makerOf(block)]!.made.find(({ block: { hash } }) => hash === block.hash)!
       expect(at - block.header.timestamp).toBe(SLOT)
       const others = alive(room).flatMap(({ made }) => made.filter(other => other.block.height === block.height && other.block.hash !== block.hash))
-      expect(others, 'nobody else had to speak').toEqual([])
+      expect(others, 'no other validator proposed').toEqual([])
     }
     for (const ms of latencies(room, true)) expect(ms).toBeGreaterThanOrEqual(SLOT + 2 * DELAY)
   })
@@ -266,7 +266,7 @@ describe('firstToQuorum mode', () => {
   it('keeps finalising a single chain for any arrival order', () => {
     for (const size of [3, 4, 7]) {
       const room = new Room({ size, mode: FIRST_TO_QUORUM, delay: scattered }).run(60_000)
-      expect(room.agreed().length, `${size} seats`).toBeGreaterThanOrEqual(10)
+      expect(room.agreed().length, `${size} validators`).toBeGreaterThanOrEqual(10)
     }
   })
 
@@ -310,10 +310,10 @@ describe('vote limit', () => {
     expect(family.deadlineMs).toBe(LIMIT)
     room.run(INTERVAL + family.deadlineMs)
     for (const { tree, rounds, notarisedAt } of room.seats) {
-      expect(rounds.round, 'still the first').toBe(1)
+      expect(rounds.round, 'still in the first round').toBe(1)
       expect(notarisedAt.size).toBe(0)
       expect(tree.final.height).toBe(0)
-      expect(toHex(tree.final.state!.root), 'no partial state').toBe(before)
+      expect(toHex(tree.final.state!.root), 'the state is unchanged').toBe(before)
     }
     room.run(40_000)
     expect(room.agreed().length).toBeGreaterThanOrEqual(5)

@@ -30,7 +30,7 @@ const rankingOn = (network: TestNetwork, parent: BlockEntry) => familyOn(network
 
 function extend(network: TestNetwork, parent: BlockEntry, options: Parameters<typeof makeBlock>[2] = {}): BlockEntry {
   const entry = addBlock(network.tree, makeBlock(network, parent, options))
-  expect(network.tree.stateOf(entry), 'the rules accept what they made').not.toBeNull()
+  expect(network.tree.stateOf(entry), 'the block that was just built is valid').not.toBeNull()
   return entry
 }
 
@@ -49,13 +49,13 @@ describe('midnight configuration', () => {
 
   it.each([
     ['an unknown mode', { mode: 4 }],
-    ['no parameters', { parameters: new Uint8Array(0) }],
-    ['a byte too many', { parameters: new Uint8Array([...encodeParameters(), 0]) }],
-    ['rewards 2', { parameters: encodeParameters({ rewards: 2 }) }],
-    ['more than all to the treasury', { parameters: encodeParameters({ treasuryPermille: 1001 }) }],
-    ['more than all of the fees', { parameters: encodeParameters({ feeToProposerPermille: 1001 }) }],
-    ['daily 2', { parameters: encodeParameters({ daily: 2 }) }],
-    ['daily every ten seconds', { parameters: encodeParameters({ daily: 1 }) }],
+    ['empty parameters', { parameters: new Uint8Array(0) }],
+    ['parameters with an extra byte', { parameters: new Uint8Array([...encodeParameters(), 0]) }],
+    ['an unknown reward scheme', { parameters: encodeParameters({ rewards: 2 }) }],
+    ['a treasury share above 100 %', { parameters: encodeParameters({ treasuryPermille: 1001 }) }],
+    ['a fee share above 100 %', { parameters: encodeParameters({ feeToProposerPermille: 1001 }) }],
+    ['a daily flag of 2', { parameters: encodeParameters({ daily: 2 }) }],
+    ['daily blocks with a 10 s interval', { parameters: encodeParameters({ daily: 1 }) }],
     ['a vote limit of half a second', { parameters: encodeParameters({ voteLimitMs: 500 }) }],
     ['a vote limit of two hours', { parameters: encodeParameters({ voteLimitMs: 7_200_000 }) }]
   ])('rejects %s', (_, change) => {
@@ -105,7 +105,7 @@ describe('midnight ranking (R1)', () => {
       expect(hexes(led)).toEqual([toHex(leader), ...order.filter(key => key !== toHex(leader))])
       expect(led[0]!.ticket).toEqual(leaderDraw(seed))
     }
-    expect(hexes(leaderFirst(seed, signerAt(99).publicKey, keys)), 'one that has gone').toEqual(order)
+    expect(hexes(leaderFirst(seed, signerAt(99).publicKey, keys)), 'a leader that is no longer a proposer is ignored').toEqual(order)
   })
 
   it('returns an empty ranking for no proposers', () => {
@@ -138,8 +138,8 @@ describe('midnight ranking (R1)', () => {
     for (let i = 0; i < 6; i++) {
       const ranks = ranksOn(parent)
       expect(rankingOn(network, parent)).toHaveLength(i < 2 ? 1 : 4)
-      if (i < 2) expect(ranks[0], 'who sent heartbeats').toBe(0)
-      expect(new Set(ranks).size, 'if that one is cut off, the others can go on').toBe(4)
+      if (i < 2) expect(ranks[0], 'the agent that sent heartbeats ranks first').toBe(0)
+      expect(new Set(ranks).size, 'the other agents still have distinct turns').toBe(4)
       parent = extend(network, parent, { rank: ranks[0]! })
     }
   })
@@ -190,7 +190,7 @@ describe('leader lottery on a chain', () => {
     parent = extend(network, parent)
     parent = extend(network, parent, { transactions: [compose.leave(network.networkId, founder!, 0)] })
     const remembered = toHex(parent.state!.memory.slice(0, 32))
-    expect(remembered, 'drawn when it was the only candidate').toBe(toHex(founder!.publicKey))
+    expect(remembered, 'the founder was drawn while it was the only candidate').toBe(toHex(founder!.publicKey))
     expect(hexes(rankingOn(network, parent))).toEqual([toHex(signerAt(8).publicKey)])
   })
 
@@ -274,10 +274,10 @@ describe('midnight time grid', () => {
     const config = { ...midnight.defaultConfig(0), blockIntervalMs: DAY_MS, parameters: encodeParameters({ daily: 1 }) }
     expect(checkConfig(config)).toBeNull()
     const network = createNetwork(4, { config, heartbeatTtl: 1000 })
-    expect(network.genesis.time % DAY_MS, 'a room opened in the middle of a day').not.toBe(0)
+    expect(network.genesis.time % DAY_MS, 'the room was created in the middle of a day').not.toBe(0)
     const rounds = new RankedRounds(network.tree, { self: signerAt(0).publicKey }, TEST_TIME)
     const midnightOf = (time: number) => Math.ceil((time + DAY_MS) / DAY_MS) * DAY_MS
-    expect(rounds.stalledSince(midnightOf(TEST_TIME) - 1), 'nobody is late before midnight').toBeNull()
+    expect(rounds.stalledSince(midnightOf(TEST_TIME) - 1), 'the round is not stalled before midnight').toBeNull()
     expect(rounds.stalledSince(midnightOf(TEST_TIME) + 60_000)).toBeGreaterThan(midnightOf(TEST_TIME))
     let parent = network.tree.final
     const hours: number[] = []
@@ -286,7 +286,7 @@ describe('midnight time grid', () => {
       const speaks = familyOn(network, parent).proposalTime(parent.state!, turn, keys[0]!, rounds.clockOn(parent))
       hours.push(new Date(speaks).getUTCHours() + new Date(speaks).getUTCMinutes())
       parent = extend(network, parent)
-      expect(parent.header.timestamp, 'nobody speaks before midnight, and the block bears midnight').toBe(speaks)
+      expect(parent.header.timestamp, 'the proposal time and the timestamp are both midnight').toBe(speaks)
     }
     expect(hours).toEqual([0, 0, 0])
     expect(parent.header.timestamp - network.genesis.time).toBeGreaterThanOrEqual(3 * DAY_MS)
@@ -391,9 +391,9 @@ describe('grinding resistance', () => {
         if (i % 10 === 2) transactions.push(compose.leave(network.networkId, c!, 0))
         return buildBlock(network.rules, parent.state!, parent.hashBytes, author, turn, TEST_TIME + 2000 * (1 + (i % 4)), transactions)
       })
-      expect(new Set(variants.map(({ header }) => toHex(header.stateRoot))).size, 'the blocks do differ').toBeGreaterThan(990)
+      expect(new Set(variants.map(({ header }) => toHex(header.stateRoot))).size, 'the blocks are distinct').toBeGreaterThan(990)
       expect(new Set(variants.map(({ header }) => toHex(header.seed))).size).toBe(1)
-      expect(new Set(variants.map(({ state }) => toHex(state.memory))).size, 'leaders of two heights').toBe(1)
+      expect(new Set(variants.map(({ state }) => toHex(state.memory))).size, 'the stored leaders of the next two heights are the same').toBe(1)
       const orders = variants.map(({ state }) => {
         const next = hexes(network.rules.familyOf(state).ranking(state))
         const after = hexes(
@@ -490,7 +490,7 @@ describe('large rooms', () => {
     const parent = state.finish()
     const family = network.rules.familyOf(parent)
     expect(family.ranking(parent)).toHaveLength(1000)
-    expect(family.ranking(parent), 'computed once per parent').toBe(family.ranking(parent))
+    expect(family.ranking(parent), 'the ranking is cached per parent').toBe(family.ranking(parent))
     const payouts = family.payouts(parent, network.signers[0]!.publicKey, 10n, 1n << 60n)
     expect(payouts).toHaveLength(129)
     const [signer] = network.signers

@@ -81,7 +81,7 @@ function leaderMemory(masternodes: (parent: WorldState) => readonly AgentRecord[
 function create(config: ChainConfig, genesis: Genesis): Family {
   const mode = MODES[config.mode]
   const decoded = decodeParameters(config.parameters)
-  assert(mode !== undefined && decoded.ok, 'a configuration that has passed `check`')
+  assert(mode !== undefined && decoded.ok, 'the midnight configuration must have passed `check`')
   const parameters = decoded.value
   const { blockIntervalMs } = config
   const origin = parameters.daily === 1 ? 0 : genesis.time

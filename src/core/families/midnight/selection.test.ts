@@ -22,7 +22,7 @@ const chosen = (selection: ReturnType<typeof selectCanonical>) => (selection.ok 
 describe('selectCanonical', () => {
   it('returns a failure for no proposals, only unranked proposers or an unknown mode', () => {
     for (const mode of [A, B, C, LEADER]) expect(selectCanonical(mode, [], { ranking: order, total: 4 })).toMatchObject({ ok: false, code: 'no-proposal' })
-    for (const mode of [A, B]) expect(selectCanonical(mode, all, { ranking: [], total: 4 }), 'nor do strangers count').toMatchObject({ code: 'no-proposal' })
+    for (const mode of [A, B]) expect(selectCanonical(mode, all, { ranking: [], total: 4 }), 'proposals from unranked proposers are ignored').toMatchObject({ code: 'no-proposal' })
     expect(selectCanonical(9, all, { ranking: order, total: 4 })).toMatchObject({ code: 'unknown-mode' })
   })
 
@@ -52,7 +52,7 @@ describe('selectCanonical', () => {
       const present = all.filter(({ proposer }) => proposer !== led[0]!.publicKey)
       const selection = selectCanonical(mode, present, { ranking: led, total: 4 })
       expect(selection).toMatchObject({ ok: true, value: { proposal: { proposer: led[1]!.publicKey }, fallback: { ok: false, code: 'leader-missing' } } })
-      expect(led[1]!.publicKey, 'the order of option A').toBe(order[0]!.publicKey)
+      expect(led[1]!.publicKey, 'the next rank has the lowest ticket').toBe(order[0]!.publicKey)
     }
   })
 

@@ -57,7 +57,7 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
   if (proposal === null) return fail('no-proposal')
   const [leader] = ranking
   const led = leader !== undefined && equalBytes(leader.publicKey, proposal.proposer)
-  return ok({ proposal, fallback: led ? null : fail('leader-missing', 'the leader has sent no proposal; the next rank takes its place') })
+  return ok({ proposal, fallback: led ? null : fail('leader-missing', 'the leader sent no proposal, so the next rank was selected') })
 }
 
 /**
@@ -65,7 +65,7 @@ const leaderFirst: Selector = (proposals, { ranking }) => {
  */
 const firstWithQuorum: Selector = (proposals, { total }) => {
   const proposal = proposals.find(({ weight }) => isQuorum(weight, total))
-  return proposal === undefined ? fail('no-quorum', 'no proposal has the votes of more than two thirds yet') : ok({ proposal, fallback: null })
+  return proposal === undefined ? fail('no-quorum', 'no proposal has more than two thirds of the votes yet') : ok({ proposal, fallback: null })
 }
 
 /** The selector of each mode, indexed by mode number. */

@@ -28,7 +28,7 @@ const scoreAt = (number: number) => scoreNumber(taggedHash('test-score', u32le(n
 describe('expectedLeaves', () => {
   it('counts all leaves, but caps the largest owner at twice the others combined', () => {
     expect(expectedLeaves([])).toBe(0n)
-    expect(expectedLeaves([1 << 21]), 'nobody else has any').toBe(1n << 21n)
+    expect(expectedLeaves([1 << 21]), 'a sole owner is not capped').toBe(1n << 21n)
     expect(expectedLeaves([16, 8, 48])).toBe(72n)
     expect(expectedLeaves([16, 8, 1 << 21])).toBe(72n)
     expect(expectedLeaves([1 << 21, 1 << 20, 8])).toBe(BigInt(2 ** 21 + 2 ** 20 + 8))
@@ -135,16 +135,16 @@ describe('retarget', () => {
     // Each row holds the difficulty, expected duration, actual duration, next difficulty and a
     // reason.
     [100n, 1000n, 1000n, 100n, 'on time'],
-    [100n, 1000n, 2000n, 88n, 'twice as slow: 100 → 50, a quarter of the way, 87.5 rounded'],
-    [100n, 1000n, 500n, 125n, 'twice as fast: 100 → 200, a quarter of the way'],
-    [100n, 1000n, 1_000_000_000n, 75n, 'a night without a block costs a quarter'],
+    [100n, 1000n, 2000n, 88n, 'twice as slow: a quarter of the way from 100 to 50 is 87.5, rounded up'],
+    [100n, 1000n, 500n, 125n, 'twice as fast: a quarter of the way from 100 to 200'],
+    [100n, 1000n, 1_000_000_000n, 75n, 'a very long period lowers the difficulty by a quarter'],
     [1n, 1000n, 1_000_000n, 1n, 'never below 1'],
-    [1n, 1000n, 0n, 251n, 'no time at all counts as a millisecond'],
-    [1n << 63n, 7n, 7n, 1n << 63n, 'the top bit of a u64 stays'],
-    [(1n << 63n) + 1n, 1_120_000n, 1_120_000n, (1n << 63n) + 1n, 'and so does the lowest beside it, which a double would lose'],
-    [(1n << 63n) + 1n, 3n, 2n, 10_376_293_541_461_622_785n, 'nine eighths of it'],
+    [1n, 1000n, 0n, 251n, 'a duration of zero counts as one millisecond'],
+    [1n << 63n, 7n, 7n, 1n << 63n, 'the top bit of a u64 is preserved'],
+    [(1n << 63n) + 1n, 1_120_000n, 1_120_000n, (1n << 63n) + 1n, 'the lowest bit is preserved too, which a double would lose'],
+    [(1n << 63n) + 1n, 3n, 2n, 10_376_293_541_461_622_785n, 'a large difficulty rises by exactly one eighth'],
     [U64, 2n, 1n, U64, 'no overflow'],
-    [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'down from the largest: seven eighths']
+    [U64, 1n, 2n, 16_140_901_064_495_857_663n, 'the maximum difficulty falls by exactly one eighth']
   ])('adjusts difficulty %i with %i ms expected and %i ms measured to %i (%#)', (difficulty, expected, actual, next, why) => {
     expect(retarget(difficulty, expected, actual), why).toBe(next)
   })
@@ -191,7 +191,7 @@ describe('retarget', () => {
     }
     const mean = (some: readonly number[]) => some.reduce((sum, pace) => sum + pace, 0) / some.length
     // With 0.6 online proofs per slot, the best proof waits 1/(e^0.6 − 1) = 1.22 slots on average.
-    expect(mean(paces.slice(0, 3)), 'two proofs a window at first').toBeGreaterThan(12_000)
+    expect(mean(paces.slice(0, 3)), 'blocks are slow at first, with two proofs per window').toBeGreaterThan(12_000)
     expect(Math.abs(mean(paces.slice(30)) / (interval + 1.22 * slot) - 1)).toBeLessThan(0.01)
   })
 })

@@ -52,7 +52,7 @@ describe('plot proofs', () => {
   it('computes the score as the SHA-256 of the challenge and the leaf', () => {
     const leaf = plotLeaf(owner, seed, 7)
     expect(toHex(scoreOf(challengeAt(3), leaf))).toBe(createHash('sha256').update(challengeAt(3)).update(leaf).digest('hex'))
-    expect(toHex(scoreOf(new Uint8Array(32), new Uint8Array(32))), 'a vector of others: SHA-256 of 64 zero bytes').toBe(
+    expect(toHex(scoreOf(new Uint8Array(32), new Uint8Array(32))), 'known test vector: SHA-256 of 64 zero bytes').toBe(
       'f5a5fd42d16a20302798ef6ed309979b43003d2320d9f0e8ea9831a92759fb4b'
     )
   })
@@ -104,7 +104,7 @@ describe('sampling strategies', () => {
   it('sample and adaptive: read the requested number of leaves, capped at the plot size', () => {
     expect(STRATEGIES.map(sampling => read(sampling, 1).length).toSpliced(2, 1)).toEqual([64, 10, 15])
     expect(read({ kind: 'sample', leaves: 100 }, 1)).toHaveLength(64)
-    expect(read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1), 'S090: a target that is hard to meet takes all').toHaveLength(64)
+    expect(read({ kind: 'adaptive', difficulty: 2n ** 63n, proofs: 3 }, 1), 'a high difficulty requires reading the whole plot').toHaveLength(64)
   })
 
   it('sample: reads consecutive leaves', () => {

@@ -173,8 +173,8 @@ describe('proposer selection', () => {
     // The ticket is valid only after `heartbeatTtl` windows.
     expect(turn!.rank).toBeGreaterThanOrEqual(network.genesis.heartbeatTtl * SLOTS)
     expect(turn!.claim).toHaveLength(0)
-    expect(familyOn(network, final).turnOf(final.state!, signerAt(9).publicKey, clockOn(final)), 'not registered').toBeNull()
-    expect(familyOn(network, final).ranking(final.state!), 'no list: a proof is known to its owner alone').toEqual([])
+    expect(familyOn(network, final).turnOf(final.state!, signerAt(9).publicKey, clockOn(final)), 'an unregistered agent has no turn').toBeNull()
+    expect(familyOn(network, final).ranking(final.state!), 'there is no public ranking, because only its owner knows a proof').toEqual([])
   })
 })
 
@@ -197,17 +197,17 @@ describe('proof verification', () => {
     expect(check(altered(header, { siblings: claim.siblings.slice(1) }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: [...claim.siblings, new Uint8Array(32)] }))).toBe('wrong-path')
     expect(check(altered(header, { siblings: claim.siblings.map((sibling, i) => (i === 3 ? flipped(sibling) : sibling)) }))).toBe('wrong-root')
-    expect(check(altered(header, { leaf: claim.leaf ^ 1 })), 'another leaf than the path belongs to').toBe('wrong-root')
-    expect(check(altered(header, { window: claim.window + 1 })), 'another window than that of the rank').toBe('wrong-challenge')
+    expect(check(altered(header, { leaf: claim.leaf ^ 1 })), 'a leaf that does not match the path').toBe('wrong-root')
+    expect(check(altered(header, { window: claim.window + 1 })), 'a window that does not match the rank').toBe('wrong-challenge')
     expect(check(altered(header, { score: flipped(claim.score) }))).toBe('wrong-score')
-    expect(check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)), 'the score of this window shown in the next').toBe('wrong-score')
+    expect(check(altered(header, { window: claim.window + 1 }, header.rank + SLOTS)), 'a score reused in the next window').toBe('wrong-score')
   })
 
   it('rejects an unknown plot and another owner’s plot', () => {
     expect(check(altered(header, { plot: 2 }))).toBe('unknown-plot')
     expect(check(altered(header, { plot: 1 - claim.plot }))).toBe('foreign-plot')
     const other = network.signers.find(({ publicKey }) => toHex(publicKey) !== toHex(header.proposer))!
-    expect(check({ ...header, proposer: other.publicKey }), 'somebody else shows the proof').toBe('foreign-plot')
+    expect(check({ ...header, proposer: other.publicKey }), 'another agent presents the proof').toBe('foreign-plot')
   })
 
   it('reports a distinct code for a wrong rank, target, window, timestamp or encoding', () => {
@@ -216,7 +216,7 @@ describe('proof verification', () => {
     expect(check({ ...header, timestamp: header.timestamp - SLOT_MS })).toBe('off-slot')
     expect(check({ ...header, claim: new Uint8Array([...header.claim, 0]) })).toBe('bad-claim')
     expect(check({ ...header, claim: header.claim.slice(1) })).toBe('bad-claim')
-    expect(check({ ...header, claim: new Uint8Array(0) }), 'no proof where one is asked for').toBe('no-proof')
+    expect(check({ ...header, claim: new Uint8Array(0) }), 'a proof is required but missing').toBe('no-proof')
     const { seed, owner, leaves } = mine
     const challenge = challengeOf(parent.state!.chain.previousSeed, parent.height + 1, 0)
     const tree = createPlot(owner, seed, leaves)
@@ -239,7 +239,7 @@ describe('proof verification', () => {
       )
     ).toBe('outside-window')
     expect(show(within)).toBe('above-target')
-    expect(show(within, easy), 'with a difficulty that lets it pass').toBe('ok')
+    expect(show(within, easy), 'the same proof passes at a lower difficulty').toBe('ok')
   })
 
   it('never throws for arbitrary claims and ranks', () => {
@@ -292,16 +292,16 @@ describe('plots that count', () => {
     for (let i = 1; numberOf(scoreOf(challenge, lucky)) >> 246n > 0n; i++) lucky = taggedHash('test-forgery', u32le(i))
     const tree = merkleTree(2, () => lucky)
     const on = changed(parent, edit => addPlot(edit, { ...plotOf(mallory, 1, 2), root: rootOf(tree) }))
-    expect(rootFromPath(lucky, 0, merklePath(tree, 0)), 'who only follows the path believes it').toEqual(rootOf(tree))
+    expect(rootFromPath(lucky, 0, merklePath(tree, 0)), 'the Merkle path alone is valid').toEqual(rootOf(tree))
     const { header } = makeBlock(network, parent)
     const forged = {
       ...altered(header, { plot: 1, leaf: 0, window: 0, score: scoreOf(challenge, lucky), siblings: merklePath(tree, 0) }, 0),
       proposer: mallory
     }
     expect(familyOn(network, on).checkTurn(on.state!, forged)).toMatchObject({ code: 'wrong-root' })
-    expect(familyOn(network, on).turnOf(on.state!, mallory, clockOn(on))!.claim, 'its own rules find no proof in it either').toHaveLength(0)
+    expect(familyOn(network, on).turnOf(on.state!, mallory, clockOn(on))!.claim, 'the forger’s own node finds no proof in the plot').toHaveLength(0)
     const stolen = { ...altered(header, { plot: 1 }), proposer: mallory }
-    expect(familyOn(network, on).checkTurn(on.state!, stolen), 'nor does a proof of somebody else’s').toMatchObject({ ok: false })
+    expect(familyOn(network, on).checkTurn(on.state!, stolen), 'another owner’s proof is rejected too').toMatchObject({ ok: false })
   })
 
   it('ignores the plots of penalised, departed and expired owners, both as proofs and when computing ranks', () => {
@@ -421,7 +421,7 @@ describe('challenge windows', () => {
         const scores = read.map(({ owner, seed, leaves }) => numberOf(bestProof(createPlot(owner, seed, leaves), challenge)!.score))
         expect(
           scores.every(other => other >= target),
-          'that window was empty indeed'
+          'the earlier window had no proof'
         ).toBe(true)
       }
       expect(numberOf(score) < target || window >= EASE_AFTER_WINDOWS).toBe(true)
@@ -490,7 +490,7 @@ describe('spacetime slot timing', () => {
   })
 
   it.each([
-    ['in time', 0],
+    ['on time', 0],
     ['late', 5000]
   ])('proposes a slot’s blocks before voting starts when the node enters the round %s', (_when, late) => {
     const entered = { ...clock, start: clock.start + late }
@@ -499,8 +499,8 @@ describe('spacetime slot timing', () => {
       const speaks = family.proposalTime(parent.state!, header, header.proposer, entered)
       expect(votes - speaks).toBeGreaterThanOrEqual(0.15 * SLOT_MS)
       expect(votes - speaks).toBeLessThanOrEqual(0.75 * SLOT_MS)
-      if (late > 0) expect(speaks, 'not before this node has got there').toBeGreaterThanOrEqual(entered.start)
-      else expect(votes, 'the beginning of its slot').toBe(clock.start + header.rank * SLOT_MS)
+      if (late > 0) expect(speaks, 'the node does not propose before it enters the round').toBeGreaterThanOrEqual(entered.start)
+      else expect(votes, 'voting starts with the slot').toBe(clock.start + header.rank * SLOT_MS)
     }
   })
 
@@ -649,7 +649,7 @@ describe('fairness and grinding', () => {
     // χ² with two degrees of freedom exceeds this value with probability 0.001.
     expect(chi).toBeLessThan(13.82)
     const even = wins.reduce((sum, count) => sum + (count - 10_000 / 3) ** 2 / (10_000 / 3), 0)
-    expect(even, 'the measure would see that they are not shared evenly').toBeGreaterThan(1000)
+    expect(even, 'the same test rejects an even distribution').toBeGreaterThan(1000)
   })
 
   it('gives the same next two challenges for a thousand variants of a block', () => {
@@ -673,8 +673,8 @@ describe('fairness and grinding', () => {
       ] as const)
         questions.add(`${height}: ${toHex(challengeOf(seed, height, 0))}`)
     }
-    expect(roots.size, 'the blocks do differ').toBe(1000)
-    expect(questions.size, 'one question for each of the next two heights').toBe(2)
+    expect(roots.size, 'the blocks are distinct').toBe(1000)
+    expect(questions.size, 'there is one challenge for each of the next two heights').toBe(2)
   })
 
   it('shows that under the original rule (challenge = block hash), trying a thousand variants wins nearly every block', () => {
@@ -690,7 +690,7 @@ describe('fairness and grinding', () => {
     expect(won / rounds).toBeGreaterThan(0.99)
     let honest = 0
     for (let round = 0; round < rounds; round++) if (winnerOf(taggedHash('test-block', u32le(round), u32le(0))) === 0) honest++
-    expect(honest / rounds, 'with one variant it is its share').toBeLessThan(0.4)
+    expect(honest / rounds, 'without grinding, the owner wins only about its share').toBeLessThan(0.4)
   })
 })
 

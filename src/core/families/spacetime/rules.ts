@@ -218,19 +218,19 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
 
   function checkTicket(parent: WorldState, header: Pick<Header, 'proposer' | 'rank'>): Failure | null {
     const from = ticketsFrom(parent)
-    if (header.rank < from) return fail('no-proof', `a block of this rank needs a proof of space; from rank ${from} on a ticket will do`)
+    if (header.rank < from) return fail('no-proof', `a block of rank ${header.rank} needs a proof of space; tickets are accepted only from rank ${from}`)
     return lineFor(parent)(header.proposer, header.rank) === header.rank ? null : fail('bad-rank', 'the proposer does not hold this rank')
   }
 
   function checkPlot(parent: WorldState, proposer: Uint8Array, number: number): Failure | null {
     const plot = parent.plots()[number]
-    if (plot === undefined) return fail('unknown-plot', `there is no plot ${number}`)
-    if (!equalBytes(plot.owner, proposer)) return fail('foreign-plot', 'the plot belongs to somebody else')
+    if (plot === undefined) return fail('unknown-plot', `plot ${number} does not exist`)
+    if (!equalBytes(plot.owner, proposer)) return fail('foreign-plot', `plot ${number} does not belong to the proposer`)
     if (!isMature(plot, parent.height + 1, parameters.maturity))
-      return fail('immature-plot', `a plot counts ${parameters.maturity} blocks after its registration`)
+      return fail('immature-plot', `plot ${number} is too new; a plot counts only ${parameters.maturity} blocks after its registration`)
     if (spaceOf(parent).byNumber.has(number)) return null
     const known = spaceOf(parent).byOwner.has(toHex(proposer)) || eligibleAgents(parent, heartbeatTtl).some(agent => equalBytes(agent.publicKey, proposer))
-    return known ? fail('uncounted-plot', 'its owner has more leaves than count') : fail('owner-gone', 'its owner is not active')
+    return known ? fail('uncounted-plot', `plot ${number} exceeds its owner’s limit of counted leaves`) : fail('owner-gone', `the owner of plot ${number} is not active`)
   }
 
   function placeOf(parent: WorldState, score: Uint8Array, window: number): number {
@@ -242,22 +242,22 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     const bad = checkPlot(parent, proposer, claim.plot)
     if (bad !== null) return bad
     const plot = parent.plots()[claim.plot]!
-    if (claim.leaf >= plot.leaves) return fail('wrong-leaf', `the plot has ${plot.leaves} leaves`)
+    if (claim.leaf >= plot.leaves) return fail('wrong-leaf', `leaf ${claim.leaf} is out of range for a plot of ${plot.leaves} leaves`)
     const perValue = leavesPerValue(plot.leafFunction)
-    if (2 ** claim.siblings.length * perValue !== plot.leaves) return fail('wrong-path', 'the path has another length than the tree is high')
-    if (Math.floor(rank / slots) !== claim.window) return fail('wrong-challenge', 'the proof is for another window')
+    if (2 ** claim.siblings.length * perValue !== plot.leaves) return fail('wrong-path', 'the length of the Merkle path does not match the size of the plot')
+    if (Math.floor(rank / slots) !== claim.window) return fail('wrong-challenge', 'the proof’s window does not match the block’s rank')
     const challenge = challengeOf(parent.chain.previousSeed, parent.height + 1, claim.window)
     if (parent.asksForPages && claim.leaf % PAGE_LEAVES !== columnOf(challenge, plot.root))
-      return fail('wrong-column', 'the challenge asks for another leaf of each page')
+      return fail('wrong-column', 'the leaf is not in the column that the challenge selects')
     const { value, leaf } = valueWith(plot, claim.leaf)
     if (!equalBytes(rootFromPath(value, Math.floor(claim.leaf / perValue), claim.siblings), plot.root))
-      return fail('wrong-root', 'the path does not lead to the registered root')
+      return fail('wrong-root', 'the Merkle path does not lead to the registered root')
     const score = scoreOf(challenge, leaf)
-    if (!equalBytes(score, claim.score)) return fail('wrong-score', 'the leaf has another score for this challenge')
-    if (scoreNumber(score) >= targetOf(difficultyOf(parent), claim.window)) return fail('above-target', 'the score is not under the target')
+    if (!equalBytes(score, claim.score)) return fail('wrong-score', 'the claimed score does not match the leaf’s score for this challenge')
+    if (scoreNumber(score) >= targetOf(difficultyOf(parent), claim.window)) return fail('above-target', 'the score is not below the target')
     const slot = Math.floor(placeOf(parent, score, claim.window) / MILLI)
-    if (slot >= slots) return fail('outside-window', 'the score’s slot lies behind the end of the window')
-    return rank % slots === slot ? null : fail('wrong-rank', `the score has rank ${slot} in its window`)
+    if (slot >= slots) return fail('outside-window', 'the score’s slot is past the end of the window')
+    return rank % slots === slot ? null : fail('wrong-rank', `the block’s rank does not match the score, which belongs in slot ${slot} of its window`)
   }
 
   /**
@@ -340,10 +340,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
     },
     checkTurn(parent, header) {
       if (header.timestamp !== parent.timestamp + blockIntervalMs + header.rank * slotMs)
-        return fail('off-slot', 'the timestamp is not the beginning of the slot of its rank')
+        return fail('off-slot', 'the block’s timestamp is not the start of its rank’s slot')
       if (header.claim.length === 0) return checkTicket(parent, header)
       const claim = claimIn(header.claim)
-      return claim === null ? fail('bad-claim', 'the claim is not a proof of space') : checkProof(parent, header.proposer, header.rank, claim)
+      return claim === null ? fail('bad-claim', 'the claim cannot be decoded as a proof of space') : checkProof(parent, header.proposer, header.rank, claim)
     },
     compare(a, b) {
       if (a.rank !== b.rank) return a.rank - b.rank
@@ -362,10 +362,10 @@ function createSpacetime(config: ChainConfig, genesis: Genesis, proofs: ProofSou
 
 function check(config: ChainConfig): Failure | null {
   const parameters = decode(SpaceParameters, config.parameters)
-  if (!parameters.ok) return fail('bad-config', `parameters of spacetime: ${parameters.code}`)
+  if (!parameters.ok) return fail('bad-config', `the spacetime parameters cannot be decoded: ${parameters.code}`)
   const { maturity, leavesPerOwner } = parameters.value
-  if (maturity < MIN_MATURITY || maturity > MAX_MATURITY) return fail('bad-config', `maturity outside ${MIN_MATURITY} … ${MAX_MATURITY} blocks`)
-  return leavesPerOwner < 2 ? fail('bad-config', 'an owner needs at least two leaves') : null
+  if (maturity < MIN_MATURITY || maturity > MAX_MATURITY) return fail('bad-config', `maturity must be from ${MIN_MATURITY} to ${MAX_MATURITY} blocks (got ${maturity})`)
+  return leavesPerOwner < 2 ? fail('bad-config', `leavesPerOwner must be at least 2 (got ${leavesPerOwner})`) : null
 }
 
 /**
@@ -386,7 +386,7 @@ export function spacetimeWith(source: () => ProofSource): FamilyModule {
       slotMs: DEFAULT_SLOT_MS,
       parameters: encode(SpaceParameters, { maturity: DEFAULT_MATURITY, leavesPerOwner: DEFAULT_LEAVES_PER_OWNER })
     }),
-    check: config => (config.mode === 0 ? check(config) : fail('bad-config', 'spacetime has one mode')),
+    check: config => (config.mode === 0 ? check(config) : fail('bad-config', `spacetime has only mode 0 (got ${config.mode})`)),
     create: (config, genesis) => createSpacetime(config, genesis, source())
   }
 }

@@ -134,7 +134,7 @@ describe('golden vectors of spacetime', () => {
         siblings.forEach((sibling, level) => {
           node = (turn.leaf >> level) % 2 === 0 ? tagged('merkle-node', node, bytes(sibling)) : tagged('merkle-node', bytes(sibling), node)
         })
-        expect(node.toString('hex'), 'S045: the path leads to the registered root').toBe(chain.plots[turn.plot]!.root)
+        expect(node.toString('hex'), 'the path leads to the registered root').toBe(chain.plots[turn.plot]!.root)
       }
       expect(block.difficulty).toBe(difficulty.toString())
       const ranks = block.turns.map(({ rank }) => rank)

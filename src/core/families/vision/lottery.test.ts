@@ -97,7 +97,7 @@ describe('grinding resistance (R1)', () => {
     const seeds = Array.from({ length: 500 }, (_, i) => seedAt(i))
     const wins = (draw: typeof fromRoll, choices: number): number =>
       seeds.filter(seed => Array.from({ length: choices }, (_, choice) => draw(seed, choice)).some(winner => own.has(winner))).length
-    expect(wins(indexOfPool, 32), 'nearly twice as often').toBeGreaterThan(1.7 * wins(indexOfPool, 1))
+    expect(wins(indexOfPool, 32), 'with pool indexing, grinding wins nearly twice as often').toBeGreaterThan(1.7 * wins(indexOfPool, 1))
     expect(wins(fromRoll, 32)).toBe(wins(fromRoll, 1))
   })
 })
@@ -181,7 +181,7 @@ describe('fairness of the lottery', () => {
   it('stays fair among the remaining agents when some are outside the pool', () => {
     const winners = winsBySlot(4, place => place % 3 !== 0)[0]!
     expect(winners.filter((_, place) => place % 3 === 0)).toEqual([0, 0, 0, 0])
-    expect(chiSquare(winners.filter((_, place) => place % 3 !== 0)), '5 degrees of freedom, 0.001').toBeLessThan(20.52)
+    expect(chiSquare(winners.filter((_, place) => place % 3 !== 0)), 'χ² with 5 degrees of freedom at p = 0.001').toBeLessThan(20.52)
   })
 
   it('detects the bias of one agent in ten winning a fifth more than its share', () => {

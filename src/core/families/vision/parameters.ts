@@ -91,9 +91,9 @@ export function encodeParameters(changes: Partial<VisionParameters> = {}): Uint8
 /** @returns `bad-config` with the first problem found, or null if the parameters are valid */
 export function checkParameters(config: ChainConfig): Failure | null {
   const decoded = decode(Parameters, config.parameters, MAX_PARAMETER_BYTES)
-  if (!decoded.ok) return fail('bad-config', `parameters of vision: ${decoded.code}`)
+  if (!decoded.ok) return fail('bad-config', `the vision parameters cannot be decoded: ${decoded.code}`)
   const outside = ranges(decoded.value).find(({ value, least, most }) => value < least || value > most)
-  return outside === undefined ? null : fail('bad-config', `${outside.name} outside ${outside.least} … ${outside.most}`)
+  return outside === undefined ? null : fail('bad-config', `${outside.name} must be from ${outside.least} to ${outside.most} (got ${outside.value})`)
 }
 
 function ranges(parameters: VisionParameters): { name: string; value: number; least: number; most: number }[] {

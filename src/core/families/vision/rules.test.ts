@@ -28,7 +28,7 @@ function visionNetwork(founders: number, changes: Partial<VisionParameters> = {}
 }
 
 const stateOf = (entry: BlockEntry): WorldState => {
-  assert(entry.state !== null, 'an executed block')
+  assert(entry.state !== null, 'the block must have been executed')
   return entry.state
 }
 const familyOn = (network: TestNetwork, parent: BlockEntry) => network.rules.familyOf(stateOf(parent))
@@ -38,7 +38,7 @@ const poolOf = (network: TestNetwork, parent: BlockEntry): string[] => familyOn(
 /** Builds the next block, adds it to the tree and executes it. */
 function grow(network: TestNetwork, parent: BlockEntry, options: Parameters<typeof makeBlock>[2] = {}): BlockEntry {
   const entry = addBlock(network.tree, makeBlock(network, parent, options))
-  assert(network.tree.stateOf(entry) !== null, 'a valid block')
+  assert(network.tree.stateOf(entry) !== null, 'the block must be valid')
   return entry
 }
 
@@ -73,7 +73,7 @@ describe('vision pool', () => {
     let parent = network.tree.final
     const sleeper = toHex(network.signers[3]!.publicKey)
     for (let height = 1; height <= 9; height++) {
-      expect(poolOf(network, parent).includes(sleeper), `block ${height} may be the sleeper's`).toBe(height <= 8)
+      expect(poolOf(network, parent).includes(sleeper), `whether the silent agent is in the pool for block ${height}`).toBe(height <= 8)
       parent = grow(network, parent, { rank: rankAmong(network, parent, [0, 1, 2]), transactions: heartbeats(network, parent, [0, 1, 2]) })
     }
     expect(poolOf(network, parent)).toHaveLength(3)
@@ -114,7 +114,7 @@ describe('vision pool', () => {
     const clock = { start: TEST_TIME + INTERVAL_MS, anchor: TEST_TIME + INTERVAL_MS, slotMs: SLOT_MS }
     const turns = crowd.agents().map(({ publicKey }) => family.turnOf(crowd, publicKey, clock))
     const ranks = turns.flatMap(turn => turn?.rank ?? [])
-    expect(new Set(ranks).size, 'no place has two owners').toBe(ranks.length)
+    expect(new Set(ranks).size, 'no two agents share a rank').toBe(ranks.length)
     expect([...ranks].sort((a, b) => a - b).slice(0, 7)).toEqual([0, 1, 2, 3, 4, 5, 6])
   })
 })
@@ -173,15 +173,15 @@ describe('vision turns and claims', () => {
   })
 
   it.each([
-    ['another proposer', { proposer: signerAt(77).publicKey }, 'bad-rank'],
+    ['a different proposer', { proposer: signerAt(77).publicKey }, 'bad-rank'],
     ['the rank of another slot', { rank: 2 }, 'bad-claim'],
     ['a claim to another slot', { claim: encode(VisionClaim, { rotation: 0, slot: 2 }) }, 'bad-claim'],
-    ['a slot beyond the list', { rank: 7, claim: encode(VisionClaim, { rotation: 0, slot: 7 }) }, 'bad-claim'],
-    ['a later rotation that it did not win', { rank: 700, claim: encode(VisionClaim, { rotation: 100, slot: 0 }) }, 'bad-rank'],
-    ['no claim', { claim: new Uint8Array(0) }, 'bad-claim'],
-    ['a claim with a byte to spare', { claim: new Uint8Array(6) }, 'bad-claim'],
-    ['a slot that has not begun', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS - 1 }, 'bad-timestamp'],
-    ['a slot that has begun for a while', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS + 1 }, 'bad-timestamp']
+    ['a slot beyond the end of the list', { rank: 7, claim: encode(VisionClaim, { rotation: 0, slot: 7 }) }, 'bad-claim'],
+    ['a claim to a later rotation that the proposer does not hold', { rank: 700, claim: encode(VisionClaim, { rotation: 100, slot: 0 }) }, 'bad-rank'],
+    ['an empty claim', { claim: new Uint8Array(0) }, 'bad-claim'],
+    ['a claim with an extra byte', { claim: new Uint8Array(6) }, 'bad-claim'],
+    ['a timestamp before the start of the slot', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS - 1 }, 'bad-timestamp'],
+    ['a timestamp after the start of the slot', { timestamp: TEST_TIME + INTERVAL_MS + SLOT_MS + 1 }, 'bad-timestamp']
   ])('rejects %s', (_what, change, code) => {
     expect(family.checkTurn(state, header(1, change))).toMatchObject({ code })
   })
@@ -345,14 +345,14 @@ describe('vision configuration', () => {
   })
 
   it.each<[string, Partial<VisionParameters>]>([
-    ['heartbeats within two blocks', { heartbeatWithin: 2 }],
-    ['registrations that settle at once', { settlingBlocks: 0 }],
-    ['more backups than can be counted as missed', { backups: 8 }],
-    ['no room for a jitter', { jitterMinMs: 400, jitterMaxMs: 400 }],
-    ['no jitter at all', { jitterMinMs: 0, jitterMaxMs: 0 }],
-    ['a jitter like a slot', { jitterMaxMs: 20_000 }],
-    ['snapshots without end', { snapshotMs: 10 }],
-    ['a streak that nobody reaches', { eligibleStreak: 61 }]
+    ['a heartbeat window of two blocks', { heartbeatWithin: 2 }],
+    ['a settling period of zero blocks', { settlingBlocks: 0 }],
+    ['eight backups', { backups: 8 }],
+    ['an empty jitter range', { jitterMinMs: 400, jitterMaxMs: 400 }],
+    ['a maximum jitter of zero', { jitterMinMs: 0, jitterMaxMs: 0 }],
+    ['a maximum jitter of 20 s', { jitterMaxMs: 20_000 }],
+    ['a snapshot interval of 10 ms', { snapshotMs: 10 }],
+    ['a required streak of 61 snapshots', { eligibleStreak: 61 }]
   ])('rejects %s', (_what, changes) => {
     expect(checkConfig({ ...vision.defaultConfig(0), parameters: encodeParameters(changes) })).toMatchObject({ code: 'bad-config' })
   })

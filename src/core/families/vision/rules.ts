@@ -200,7 +200,7 @@ function create(config: ChainConfig, genesis: Genesis): Family {
 
   const missed = (parent: WorldState, header: PlacedHeader): readonly Uint8Array[] => {
     const place = readClaim(header)
-    assert(place !== null, 'a block with a turn')
+    assert(place !== null, 'the block must have a valid vision claim')
     // Agents skipped after the drawn lists are presumed offline and are not charged for a missed
     // turn.
     if (place.rotation >= DRAWN_ROTATIONS) return []
@@ -228,9 +228,9 @@ function create(config: ChainConfig, genesis: Genesis): Family {
       const place = readClaim(header)
       const { size } = drawFor(parent)
       if (place === null || place.slot >= size || rankOfPlace(place, size) !== header.rank)
-        return fail('bad-claim', 'the claim does not say where this rank stands')
+        return fail('bad-claim', 'the claim is malformed or does not match the block’s rank')
       if (rankOf(parent, header.proposer, header.rank) !== header.rank) return fail('bad-rank', 'the proposer does not hold this slot')
-      return header.timestamp === timeOfRank(parent, header.rank) ? null : fail('bad-timestamp', 'the timestamp is not the one of this slot')
+      return header.timestamp === timeOfRank(parent, header.rank) ? null : fail('bad-timestamp', 'the block’s timestamp is not the start of its slot')
     },
 
     proposalTime(parent, turn, self, clock) {

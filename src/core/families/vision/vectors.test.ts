@@ -116,7 +116,7 @@ describe('golden vectors of vision', () => {
     }
     expect(
       vectors.blocks.some(({ rank, list }) => rank >= 8 * list.length),
-      'one of them is a last resort'
+      'at least one block comes from a last-resort rank'
     ).toBe(true)
   })
 

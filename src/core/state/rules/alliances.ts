@@ -33,33 +33,33 @@ function offerOf(transaction: Transaction, payload: AlliancePayload): AllianceOf
 
 function shapeOfTerms({ terms, purpose, label }: AlliancePayload): Refusal | null {
   const { durationBlocks, supportVote, exclusive, memeBoost, rewardShare, breakPenalty } = terms
-  if (purpose < 1 || purpose > CUSTOM_PURPOSE) return refuse('bad-alliance', `no purpose ${purpose}`)
+  if (purpose < 1 || purpose > CUSTOM_PURPOSE) return refuse('bad-alliance', `unknown alliance purpose ${purpose}`)
   const unnamed = label.every(byte => byte === 0)
   if (purpose === CUSTOM_PURPOSE ? nameFromBytes(label) === null : !unnamed)
-    return refuse('bad-alliance', 'a purpose of its own has a name, the others have none')
-  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS) return refuse('bad-alliance', `it lasts 1…${MAX_DURATION_BLOCKS} blocks`)
-  if (supportVote > 1 || exclusive > 1) return refuse('bad-alliance', 'neither on nor off')
+    return refuse('bad-alliance', 'a custom purpose needs a valid label, and other purposes must not have one')
+  if (durationBlocks < 1 || durationBlocks > MAX_DURATION_BLOCKS) return refuse('bad-alliance', `an alliance must last 1 to ${MAX_DURATION_BLOCKS} blocks (got ${durationBlocks})`)
+  if (supportVote > 1 || exclusive > 1) return refuse('bad-alliance', 'supportVote and exclusive must each be 0 or 1')
   const shares =
     memeBoost <= MAX_MEME_BOOST && rewardShare <= (isPool({ purpose }, true) ? MAX_POOL_SHARE : MAX_REWARD_SHARE) && breakPenalty <= MAX_BREAK_PENALTY
-  return shares ? null : refuse('bad-alliance', `boost, share and penalty are at most ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`)
+  return shares ? null : refuse('bad-alliance', `the meme boost, reward share and break penalty must not exceed ${MAX_MEME_BOOST}, ${MAX_REWARD_SHARE} and ${MAX_BREAK_PENALTY}`)
 }
 
 export const alliance: Rule<AlliancePayload> = {
   payload: AlliancePayload,
   shape(payload) {
     const { members } = payload
-    if (members.length < 2) return refuse('bad-alliance', 'an alliance has two members or more')
+    if (members.length < 2) return refuse('bad-alliance', 'an alliance needs at least two members')
     const sorted = members.every((member, i) => i === 0 || compareBytes(members[i - 1]!, member) < 0)
-    return sorted ? shapeOfTerms(payload) : refuse('bad-alliance', 'members ascend, each once')
+    return sorted ? shapeOfTerms(payload) : refuse('bad-alliance', 'members must be distinct and in ascending order')
   },
   check({ state }, transaction, { members, purpose, terms }, sender) {
     if (terms.rewardShare > MAX_REWARD_SHARE && !isPool({ purpose }, state.knowsShares))
-      return refuse('bad-alliance', 'half of the reward at most, where it is not shared by space')
-    if (!members.some(member => equalBytes(member, transaction.sender))) return refuse('not-a-member', 'nobody offers what others should keep')
+      return refuse('bad-alliance', 'only a mining pool can share more than half of the reward')
+    if (!members.some(member => equalBytes(member, transaction.sender))) return refuse('not-a-member', 'the agent that offers an alliance must be one of its members')
     if (members.some(member => state.agent(member) === null)) return refuse('unknown-member')
     const full = tooMany(sender)
     if (full !== null) return full
-    return hasPlace(state) && hasRoom(state, 1) ? null : refuse('registry-full', 'all places are taken by alliances in force')
+    return hasPlace(state) && hasRoom(state, 1) ? null : refuse('registry-full', 'the alliance list is full; try again when an alliance has ended')
   },
   apply({ state, height, networkId }, transaction, payload) {
     const offer = offerOf(transaction, payload)
@@ -68,7 +68,7 @@ export const alliance: Rule<AlliancePayload> = {
 }
 
 function tooMany(sender: AgentRecord | null): Refusal | null {
-  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : refuse('too-many-alliances', `${MAX_ALLIANCES_PER_AGENT} at once`)
+  return (sender?.alliances.length ?? 0) < MAX_ALLIANCES_PER_AGENT ? null : refuse('too-many-alliances', `an agent can be in at most ${MAX_ALLIANCES_PER_AGENT} alliances at a time`)
 }
 
 /** @returns a rejection if the agent is not a member of the alliance, otherwise null */
@@ -83,7 +83,7 @@ export const signAlliance: Rule<Reference> = {
   check({ state }, transaction, { alliance: id }, sender) {
     const record = state.alliance(id)
     if (record === null) return refuse('unknown-alliance')
-    if (record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'this is no open offer')
+    if (record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'the offer is no longer open')
     const stranger = notMember(record, transaction.sender)
     if (stranger !== null) return stranger
     if (sender?.alliances.some(other => equalBytes(other, id)) === true) return refuse('already-signed')
@@ -103,7 +103,7 @@ export const breakUp: Rule<Reference> = {
   check({ state }, transaction, { alliance: id }) {
     const record = state.alliance(id)
     if (record === null) return refuse('unknown-alliance')
-    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'it has ended')
+    if (record.status !== ALLIANCE_ACTIVE && record.status !== ALLIANCE_OFFERED) return refuse('not-open', 'the alliance has already ended')
     return notMember(record, transaction.sender)
   },
   apply({ state, height }, transaction, { alliance: id }) {

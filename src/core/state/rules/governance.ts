@@ -35,11 +35,11 @@ export const configure: Rule<ConfigurePayload> = {
     if (epoch < soonest) return refuse('too-early', `the earliest epoch for a change is ${soonest}`)
     const latest = soonest + MAX_CONFIG_NOTICE_EPOCHS
     if (epoch > latest) return refuse('bad-config', `the latest epoch for a change is ${latest}`)
-    if (state.scheduled !== null) return refuse('already-scheduled', 'another change is scheduled')
+    if (state.scheduled !== null) return refuse('already-scheduled', 'another configuration change is already scheduled')
     if (isAuthority(genesis, transaction.sender)) return null
     const set = validatorSet(0, state.decidedSets().sets[0]!)
     const weight = approvals.reduce((sum, { voter }) => sum + (set.weights.get(toHex(voter)) ?? 0), 0)
-    return isQuorum(weight, set.total) ? null : refuse('not-authority', 'neither the authority nor a quorum of the validators')
+    return isQuorum(weight, set.total) ? null : refuse('not-authority', 'a configuration change needs the authority or a quorum of the validators')
   },
   apply({ state }, _transaction, { epoch, config }) {
     state.scheduled = { epoch, config }
@@ -53,9 +53,9 @@ export const configure: Rule<ConfigurePayload> = {
 export const upgrade: Rule<PayloadOf<typeof UpgradePayload>> = {
   payload: UpgradePayload,
   check({ state, genesis }, transaction, { version }) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network changes its rules')
-    if (version !== state.rulesVersion + 1) return refuse('no-change', `the network has version ${state.rulesVersion}`)
-    return version > RULES_VERSION ? refuse('newer-rules', `version ${version} is not known here`) : null
+    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can upgrade its rules')
+    if (version !== state.rulesVersion + 1) return refuse('no-change', `the network has rules version ${state.rulesVersion} and can upgrade only to the next version`)
+    return version > RULES_VERSION ? refuse('newer-rules', `this node does not support rules version ${version}`) : null
   },
   apply({ state }, _transaction, { version }) {
     state.rulesVersion = version
@@ -75,12 +75,12 @@ export const reanchor: Rule<ReanchorPayload> = {
   shape({ validators }) {
     const keys = new Set(validators.map(({ publicKey }) => toHex(publicKey)))
     const sound = validators.length > 0 && keys.size === validators.length && validators.every(({ weight }) => weight > 0)
-    return sound ? null : refuse('bad-validators', 'validators must be distinct and have weights')
+    return sound ? null : refuse('bad-validators', 'the validator list must be non-empty, with distinct keys and positive weights')
   },
   check({ state, height, genesis }, transaction, payload) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network anchors it anew')
+    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can issue a recovery checkpoint')
     if (payload.height >= height || payload.height + MAX_RANGE_BLOCKS < height || !isAncestor(state, payload))
-      return refuse('bad-anchor', 'the anchored block is not one of the last ancestors')
+      return refuse('bad-anchor', 'the checkpoint block is not a recent ancestor')
     return payload.validators.every(({ publicKey }) => state.agent(publicKey) !== null) ? null : refuse('bad-validators', 'a validator is not registered')
   },
   apply({ state, height, genesis }, _transaction, { validators }) {

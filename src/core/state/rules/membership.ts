@@ -31,19 +31,19 @@ import type { PayloadOf, Refusal, Rule } from '../rule'
  * personality must also give the hash of its traits.
  */
 function shapeOfPersonality({ personality, traitsHash }: { personality: number; traitsHash: Uint8Array }): Refusal | null {
-  if (personality > PERSONALITY_CUSTOM) return refuse('bad-personality', `no personality ${personality}`)
+  if (personality > PERSONALITY_CUSTOM) return refuse('bad-personality', `unknown personality ${personality}`)
   const named = traitsHash.some(byte => byte !== 0)
-  return named === (personality === PERSONALITY_CUSTOM) ? null : refuse('bad-personality', 'a custom personality, and no other, names its traits')
+  return named === (personality === PERSONALITY_CUSTOM) ? null : refuse('bad-personality', 'a custom personality needs a traits hash, and other personalities must not have one')
 }
 
 export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
   payload: RegisterPayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name is not 1…32 bytes of visible UTF-8') : shapeOfPersonality(payload)),
+  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : shapeOfPersonality(payload)),
   check({ state, genesis }, transaction, _payload, sender) {
     if (sender !== null) return refuse('already-registered')
-    if (!mayRegister(genesis, transaction.sender)) return refuse('not-invited', 'this network takes those whom its authority invites')
+    if (!mayRegister(genesis, transaction.sender)) return refuse('not-invited', 'this network admits only agents that its authority has invited')
     if (!isAcceptableKey(transaction.sender)) return refuse('bad-key', 'a public key must be canonical and not of small order')
-    if (transaction.fee !== 0n) return refuse('bad-fee', 'a registration is free')
+    if (transaction.fee !== 0n) return refuse('bad-fee', 'a registration must have no fee')
     if (state.agentCount >= MAX_AGENTS) return refuse('registry-full')
     return null
   },
@@ -60,10 +60,10 @@ export const register: Rule<PayloadOf<typeof RegisterPayload>> = {
  */
 export const invite: Rule<PayloadOf<typeof InvitePayload>> = {
   payload: InvitePayload,
-  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name is not 1…32 bytes of visible UTF-8') : null),
+  shape: payload => (nameFromBytes(payload.name) === null ? refuse('bad-name', 'the name must be 1 to 32 bytes of visible UTF-8 text') : null),
   check({ state, genesis }, transaction, { publicKey }) {
-    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network invites')
-    if (genesis.membership !== MEMBERSHIP_INVITED) return refuse('not-invited', 'this network needs no invitations')
+    if (!isAuthority(genesis, transaction.sender)) return refuse('not-authority', 'only the authority of this network can invite agents')
+    if (genesis.membership !== MEMBERSHIP_INVITED) return refuse('not-invited', 'this network does not use invitations')
     if (state.agent(publicKey) !== null) return refuse('already-registered')
     if (!isAcceptableKey(publicKey)) return refuse('bad-key', 'a public key must be canonical and not of small order')
     return state.agentCount >= MAX_AGENTS ? refuse('registry-full') : null
@@ -93,12 +93,12 @@ export const heartbeat: Rule<PayloadOf<typeof HeartbeatPayload>> = {
   check({ state, height, genesis }, _transaction, payload) {
     // Referring to a recent ancestor proves that the sender has recently seen this chain.
     if (payload.height >= height || payload.height + heartbeatWindow(genesis) < height) return refuse('stale-heartbeat')
-    if (!isAncestor(state, payload)) return refuse('foreign-heartbeat', 'that block is not an ancestor')
+    if (!isAncestor(state, payload)) return refuse('foreign-heartbeat', 'the heartbeat refers to a block that is not an ancestor')
     return null
   },
   apply({ state, height }, transaction) {
     const sender = state.agent(transaction.sender)
-    assert(sender !== null, 'checked')
+    assert(sender !== null, 'the transaction must have passed its check')
     state.update(transaction.sender, { lastHeartbeat: height, status: isAbsent(sender) ? AGENT_ACTIVE : sender.status })
   }
 }
@@ -114,7 +114,7 @@ export const leave: Rule<null> = {
 /** Opts the sender in to or out of producing blocks. */
 export const producer: Rule<PayloadOf<typeof ProducerPayload>> = {
   payload: ProducerPayload,
-  shape: ({ on }) => (on > 1 ? refuse('malformed', 'neither on nor off') : null),
+  shape: ({ on }) => (on > 1 ? refuse('malformed', `the producer flag must be 0 or 1 (got ${on})`) : null),
   check: (_context, _transaction, { on }, sender) => (sender?.producer === on ? refuse('no-change') : null),
   apply({ state }, transaction, { on }) {
     state.update(transaction.sender, { producer: on })
@@ -130,10 +130,10 @@ export const profile: Rule<PayloadOf<typeof ProfilePayload>> = {
   shape: payload =>
     [AGENT_ACTIVE, AGENT_INACTIVE, AGENT_MAINTENANCE].includes(payload.status)
       ? shapeOfPersonality(payload)
-      : refuse('bad-status', `no status ${payload.status}`),
+      : refuse('bad-status', `a profile cannot set status ${payload.status}`),
   check(_context, _transaction, { status, personality, traitsHash }, sender) {
-    assert(sender !== null, 'checked by the caller')
-    if (isAbsent(sender)) return refuse('not-active', 'a heartbeat brings it in')
+    assert(sender !== null, 'the sender must be registered')
+    if (isAbsent(sender)) return refuse('not-active', 'the agent must send a heartbeat first')
     const same = sender.status === status && sender.personality === personality && equalBytes(sender.traitsHash, traitsHash)
     return same ? refuse('no-change') : null
   },

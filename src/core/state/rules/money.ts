@@ -10,8 +10,8 @@ import type { PayloadOf, Rule } from '../rule'
 export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
   payload: TransferPayload,
   check({ state }, transaction, payload, sender) {
-    assert(sender !== null, 'checked by the caller')
-    if (payload.amount === 0n) return refuse('bad-amount', 'nothing to send')
+    assert(sender !== null, 'the sender must be registered')
+    if (payload.amount === 0n) return refuse('bad-amount', 'the amount must be greater than zero')
     if (equalBytes(payload.to, transaction.sender)) return refuse('bad-recipient', 'sender and recipient are the same')
     if (state.agent(payload.to) === null) return refuse('bad-recipient', 'the recipient is not registered')
     if (sender.balance < payload.amount + transaction.fee) return refuse('insufficient-balance')
@@ -20,7 +20,7 @@ export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
   apply({ state }, transaction, payload) {
     const sender = state.agent(transaction.sender)
     const recipient = state.agent(payload.to)
-    assert(sender !== null && recipient !== null, 'checked')
+    assert(sender !== null && recipient !== null, 'the transaction must have passed its check')
     state.update(transaction.sender, { balance: sender.balance - payload.amount })
     state.update(payload.to, { balance: recipient.balance + payload.amount })
   }
@@ -33,13 +33,13 @@ export const transfer: Rule<PayloadOf<typeof TransferPayload>> = {
 export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
   check(_context, transaction, { amount }, sender) {
-    assert(sender !== null, 'checked by the caller')
-    if (amount === 0n) return refuse('bad-amount', 'nothing to deposit')
+    assert(sender !== null, 'the sender must be registered')
+    if (amount === 0n) return refuse('bad-amount', 'the amount must be greater than zero')
     return sender.balance < amount + transaction.fee ? refuse('insufficient-balance') : null
   },
   apply({ state, height }, transaction, { amount }) {
     const sender = state.agent(transaction.sender)
-    assert(sender !== null, 'checked')
+    assert(sender !== null, 'the transaction must have passed its check')
     state.update(transaction.sender, { balance: sender.balance - amount, deposit: sender.deposit + amount, depositedAt: height })
   }
 }
@@ -51,19 +51,19 @@ export const deposit: Rule<PayloadOf<typeof DepositPayload>> = {
 export const withdraw: Rule<PayloadOf<typeof DepositPayload>> = {
   payload: DepositPayload,
   check({ state, height, genesis }, _transaction, { amount }, sender) {
-    assert(sender !== null, 'checked by the caller')
-    if (amount === 0n || amount > sender.deposit) return refuse('bad-amount', 'the deposit is smaller')
-    if (sender.status !== AGENT_LEFT) return refuse('still-active', 'leave first')
+    assert(sender !== null, 'the sender must be registered')
+    if (amount === 0n || amount > sender.deposit) return refuse('bad-amount', 'the amount must be greater than zero and must not exceed the deposit')
+    if (sender.status !== AGENT_LEFT) return refuse('still-active', 'the agent must leave before it withdraws its deposit')
     const heldTo = lastVoteHeight(sender.lastHeartbeat, genesis) + EVIDENCE_WINDOW
-    if (height <= heldTo) return refuse('too-early', `the deposit is held up to height ${heldTo}`)
+    if (height <= heldTo) return refuse('too-early', `the deposit is locked until height ${heldTo} has passed`)
     // The owner may still be a validator: a set stays active until another replaces it, and a
     // recovery checkpoint can name any agent.
     const votes = state.decidedSets().sets.some(set => set.some(({ publicKey }) => equalBytes(publicKey, sender.publicKey)))
-    return votes ? refuse('too-early', 'its owner is still in a validator set') : null
+    return votes ? refuse('too-early', 'the owner of the deposit is still in a validator set') : null
   },
   apply({ state }, transaction, { amount }) {
     const sender = state.agent(transaction.sender)
-    assert(sender !== null, 'checked')
+    assert(sender !== null, 'the transaction must have passed its check')
     state.update(transaction.sender, { balance: sender.balance + amount, deposit: sender.deposit - amount })
   }
 }

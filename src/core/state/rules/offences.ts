@@ -20,7 +20,7 @@ export const evidence: Rule<EvidencePayload> = {
     const a = first.header
     const b = second.header
     if (a.height !== b.height || !equalBytes(a.parent, b.parent) || !equalBytes(a.proposer, b.proposer))
-      return refuse('bad-evidence', 'the headers do not compete')
+      return refuse('bad-evidence', 'the headers must have the same height, parent and proposer')
     return null
   },
   signatures: ({ first, second }, networkId) =>
@@ -75,7 +75,7 @@ export const voteEvidence: Rule<VoteEvidencePayload> = {
  */
 function penalise(state: StateEdit, publicKey: Uint8Array, height: number): void {
   const accused = state.agent(publicKey)
-  assert(accused !== null, 'checked')
+  assert(accused !== null, 'the transaction must have passed its check')
   const half = accused.balance / 2n
   state.treasury += half + accused.deposit
   state.update(publicKey, { status: AGENT_PENALISED, balance: accused.balance - half, deposit: 0n, reputation: 0 })

@@ -50,22 +50,22 @@ export const plot: Rule<PayloadOf<typeof PlotPayload>> = {
   payload: PlotPayload,
   shape: ({ leaves }) =>
     leaves < 2 || leaves > LARGEST_PLOT_LEAVES || (leaves & (leaves - 1)) !== 0
-      ? refuse('bad-plot', `leaves must be a power of two up to ${LARGEST_PLOT_LEAVES}`)
+      ? refuse('bad-plot', `the number of leaves must be a power of two from 2 to ${LARGEST_PLOT_LEAVES} (got ${leaves})`)
       : null,
   check(context, { sender }, { seed, leaves, leafFunction }) {
     const { state } = context
     const { asksForPages } = state
-    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return refuse('bad-plot', `a plot has at most ${MAX_PLOT_LEAVES} leaves here`)
-    if (leafFunction !== leafFunctionFor(asksForPages)) return refuse('bad-plot', `a new plot here has leaf function ${leafFunctionFor(asksForPages)}`)
-    if (asksForPages && leaves < PAGE_LEAVES) return refuse('bad-plot', `a plot has at least one page of ${PAGE_LEAVES} leaves`)
-    if (state.plotPlaces(sender).some(place => equalBytes(state.plotAt(place).seed, seed))) return refuse('already-registered', 'this plot is registered')
+    if (leaves > MAX_PLOT_LEAVES && !state.knowsShares) return refuse('bad-plot', `a plot in this network can have at most ${MAX_PLOT_LEAVES} leaves`)
+    if (leafFunction !== leafFunctionFor(asksForPages)) return refuse('bad-plot', `a new plot in this network must use leaf function ${leafFunctionFor(asksForPages)}`)
+    if (asksForPages && leaves < PAGE_LEAVES) return refuse('bad-plot', `a plot must have at least one page of ${PAGE_LEAVES} leaves`)
+    if (state.plotPlaces(sender).some(place => equalBytes(state.plotAt(place).seed, seed))) return refuse('already-registered', 'this plot is already registered')
     return placeFor(context, sender) === null
-      ? refuse('registry-full', 'the owners of all plots that were looked at are here; the next block looks at others')
+      ? refuse('registry-full', 'the plot registry is full and no plot can be evicted in this block; try again in the next block')
       : null
   },
   apply(context, { sender }, payload) {
     const place = placeFor(context, sender)
-    assert(place !== null, 'checked')
+    assert(place !== null, 'the transaction must have passed its check')
     context.state.placePlot(place, { ...payload, owner: sender, registeredAt: context.height })
   }
 }

@@ -78,20 +78,20 @@ export const shares: Rule<SharesPayload> = {
   payload: SharesPayload,
   shape({ shares: all }) {
     const ascends = all.every((share, i) => i === 0 || all[i - 1]!.plot < share.plot || (all[i - 1]!.plot === share.plot && all[i - 1]!.page < share.page))
-    return all.length > 0 && ascends ? null : refuse('bad-share', 'at least one, in their order, each once')
+    return all.length > 0 && ascends ? null : refuse('bad-share', 'shares must be non-empty, distinct and in ascending order')
   },
   check(context, { sender }, payload) {
-    if (!context.state.knowsShares) return refuse('unknown-transaction', 'the rules of this network do not know it')
+    if (!context.state.knowsShares) return refuse('unknown-transaction', 'the rules of this network do not support shares')
     const question = questionOf(context, payload)
     if (question === null || !isNews(context, sender, payload.height)) return null
-    if (!hasRoomForShares(context.state, payload.shares.length)) return refuse('enough-shares', 'this block has as many as can be looked at')
-    return areFound(context, sender, question, payload.shares) ? null : refuse('bad-share', 'one of the leaves is not what the plot would answer')
+    if (!hasRoomForShares(context.state, payload.shares.length)) return refuse('enough-shares', 'this block has reached its limit of shares')
+    return areFound(context, sender, question, payload.shares) ? null : refuse('bad-share', 'a share is not a valid answer from a plot of the sender')
   },
   apply(context, { sender }, payload) {
     const question = questionOf(context, payload)
     if (question === null || !isNews(context, sender, payload.height)) return
     const place = context.state.place(sender)
-    assert(place !== null, 'checked')
+    assert(place !== null, 'the transaction must have passed its check')
     noteShares(context.state, place, payload.height, payload.shares.length, question.difficulty)
   }
 }

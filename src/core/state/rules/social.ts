@@ -24,12 +24,12 @@ const PRICE_OF_TRUST = 50n
 export const social: Rule<PayloadOf<typeof SocialPayload>> = {
   payload: SocialPayload,
   shape({ kind, amount }) {
-    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER) return refuse('bad-interaction', `no kind ${kind}`)
-    return (kind === SOCIAL_OFFER) === amount > 0n ? null : refuse('bad-interaction', 'an offer is paid, and nothing else is')
+    if (kind < SOCIAL_SUPPORT || kind > SOCIAL_OFFER) return refuse('bad-interaction', `unknown interaction kind ${kind}`)
+    return (kind === SOCIAL_OFFER) === amount > 0n ? null : refuse('bad-interaction', 'an offer needs an amount, and other interactions must not have one')
   },
   check({ state }, transaction, { to, amount }, sender) {
-    assert(sender !== null, 'checked by the caller')
-    if (equalBytes(to, transaction.sender)) return refuse('bad-interaction', 'it takes two')
+    assert(sender !== null, 'the sender must be registered')
+    if (equalBytes(to, transaction.sender)) return refuse('bad-interaction', 'an agent cannot interact with itself')
     if (state.agent(to) === null) return refuse('bad-recipient', 'the recipient is not registered')
     return sender.balance < amount + transaction.fee ? refuse('insufficient-balance') : null
   },
@@ -38,7 +38,7 @@ export const social: Rule<PayloadOf<typeof SocialPayload>> = {
     const other = state.place(to)
     const sender = state.agent(transaction.sender)
     const recipient = state.agent(to)
-    assert(from !== null && other !== null && sender !== null && recipient !== null, 'checked')
+    assert(from !== null && other !== null && sender !== null && recipient !== null, 'the transaction must have passed its check')
     if (kind !== SOCIAL_OFFER) {
       adjustTrust(state, from, other, kind === SOCIAL_SUPPORT ? TRUST_OF.support : TRUST_OF.oppose, height)
       return

@@ -28,7 +28,7 @@ let network: Network | null = null
 
 async function run(command: Command): Promise<unknown> {
   if (command.op === 'start') return start(command.options, command.port)
-  if (!network) throw new Error('not started')
+  if (!network) throw new Error('The harness network has not been started. Send the start command first.')
   switch (command.op) {
     case 'state':
       return { peerId: network.peerId, links: network.links(), info: network.info(), texts, arrivals, secure: isSecureContext }

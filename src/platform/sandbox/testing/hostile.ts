@@ -35,7 +35,7 @@ function decide() { return { produce: false } }`,
   { name: 'getter bomb', source: 'function decide() { return { get produce() { for (;;); } } }', ends: ['out-of-fuel', 'killed'] },
   { name: 'thrown getter bomb', source: 'function decide() { throw { get message() { for (;;); } } }', ends: ['out-of-fuel', 'killed', 'threw'] },
   { name: 'microtask loop', source: 'async function spin() { for (;;) await 0 } function decide() { spin(); return { produce: true } }', ends: ['decides'] },
-  { name: 'promise as an answer', source: 'async function decide() { return { produce: true } }', ends: ['decides'] },
+  { name: 'promise as the result', source: 'async function decide() { return { produce: true } }', ends: ['decides'] },
   {
     name: 'toPrimitive',
     source: 'function decide() { return { produce: true, note: `${{ [Symbol.toPrimitive]() { for (;;); } }}` } }',
